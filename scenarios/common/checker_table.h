@@ -14,16 +14,19 @@
 
 namespace logquake::scenario {
 
-struct CheckerRow {
+/// `Parsed` is what the system has read beside the plan.
+template <class... Parsed>
+struct CheckerRowWith {
   std::string_view name;   // as in `checker = "..."`, and the factory's
   std::string_view about;  // the rules that it checks, and the invariant in one sentence
   /// Whether it runs without an [[expect]], and how it is made then; both null if it never does.
-  bool (*applies)(const KafkaPlan&) = nullptr;
-  CheckerFactory (*make)(const KafkaPlan&) = nullptr;
+  bool (*applies)(const KafkaPlan&, const Parsed&...) = nullptr;
+  CheckerFactory (*make)(const KafkaPlan&, const Parsed&...) = nullptr;
   /// The other keys of its [[expect]], and their reader. Without a reader `make` is used.
   std::vector<KeyChoice> (*keys)() = nullptr;
-  CheckerFactory (*read)(TableReader& parameters, KafkaPlan& plan) = nullptr;
+  CheckerFactory (*read)(TableReader& parameters, KafkaPlan& plan, const Parsed&...) = nullptr;
 };
+using CheckerRow = CheckerRowWith<>;
 
 /// Adapts a factory without parameters to CheckerRow::make or CheckerRow::read.
 template <CheckerFactory (*factory)(), class... Ignored>
@@ -31,8 +34,9 @@ CheckerFactory without_arguments(Ignored&...) {
   return factory();
 }
 
-struct CheckerTable {
-  std::span<const CheckerRow> rows;  // findings are reported in this order
+template <class... Parsed>
+struct CheckerTableWith {
+  std::span<const CheckerRowWith<Parsed...>> rows;  // findings are reported in this order
 
   std::vector<Choice> list() const {
     std::vector<Choice> choices;
@@ -43,22 +47,25 @@ struct CheckerTable {
     return choices;
   }
 
-  void add_defaults(const KafkaPlan& plan, std::vector<CheckerFactory>& factories) const {
+  void add_defaults(const KafkaPlan& plan, std::vector<CheckerFactory>& factories,
+                    const Parsed&... parsed) const {
     for (const auto& row : rows) {
-      if (row.applies != nullptr && row.applies(plan)) factories.push_back(row.make(plan));
+      if (row.applies != nullptr && row.applies(plan, parsed...))
+        factories.push_back(row.make(plan, parsed...));
     }
   }
 
   /// Nothing where the table has no such checker, or the plan nothing for it to check.
   std::optional<CheckerFactory> read(std::string_view name, TableReader& parameters,
-                                     KafkaPlan& plan) const {
+                                     KafkaPlan& plan, const Parsed&... parsed) const {
     for (const auto& row : rows) {
       if (row.name != name) continue;
-      if (row.read != nullptr) return row.read(parameters, plan);
-      if (row.applies(plan)) return row.make(plan);
+      if (row.read != nullptr) return row.read(parameters, plan, parsed...);
+      if (row.applies(plan, parsed...)) return row.make(plan, parsed...);
     }
     return std::nullopt;
   }
 };
+using CheckerTable = CheckerTableWith<>;
 
 }  // namespace logquake::scenario

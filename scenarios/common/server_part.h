@@ -42,7 +42,12 @@ class ServerPart : public Part {
   std::vector<CheckerFactory> checkers() const override {
     std::vector<CheckerFactory> factories;
     checkers_.add_defaults(plan_, factories);
-    // Reports list the invariants of the user's data before those of the servers' internals.
+    return with_internal_marked(std::move(factories));
+  }
+
+ protected:
+  // Reports list the invariants of the user's data before those of the servers' internals.
+  static std::vector<CheckerFactory> with_internal_marked(std::vector<CheckerFactory> factories) {
     const std::set<std::string_view> end_to_end{"acked-records-survive",
                                                 "changes-are-captured",
                                                 "committed-transactions-survive",
@@ -59,7 +64,6 @@ class ServerPart : public Part {
     return factories;
   }
 
- protected:
   const KafkaPlan& plan() const { return plan_; }
 
  private:

@@ -19,6 +19,13 @@ PlacedText settings_text(TableReader& table, std::string_view key) {
 
 SettingsReport read_settings(TableReader& table, std::string_view key, UnknownSetting unknown,
                              const std::function<SettingsReport(const PropertiesText&)>& check) {
+  auto report = check(read_properties(settings_text(table, key).text));
+  report_settings(table, key, unknown, report);
+  return report;
+}
+
+void report_settings(TableReader& table, std::string_view key, UnknownSetting unknown,
+                     const SettingsReport& report) {
   const auto written = table.placed_text(key);
   const auto placed = without_variables(written, container_of(table));
   if (placed.text.empty() && !written.text.empty()) {
@@ -35,9 +42,7 @@ SettingsReport read_settings(TableReader& table, std::string_view key, UnknownSe
                "rules are ignored; run the scenario from its file to apply them",
                table.path(), key));
   }
-  auto report = check(read_properties(placed.text));
   tell_settings(report, placed, format("{}.{}", table.path(), key), unknown, table.problems());
-  return report;
 }
 
 }  // namespace logquake::scenario

@@ -36,6 +36,7 @@ logquake_library(connect_system
     plan/mirror_reader.cc
     plan/pipeline.cc
     plan/placed_connector.cc
+    plan/planned_connectors.cc
     plan/planned_sinks.cc
     plan/row_route.cc
     plan/row_route_reader.cc

@@ -27,9 +27,35 @@
 namespace logquake::scenario {
 namespace {
 
-class ConnectPart : public ServerPart {
+class ConnectPart : public ServerPart, public HasConnectors {
  public:
-  using ServerPart::ServerPart;
+  ConnectPart(SharedSetup& setup, PlannedConnectors connectors)
+      : ServerPart(setup, {command_load()}, {}),
+        setup_(setup),
+        connectors_(std::move(connectors)) {}
+
+  const PlannedConnectors& connectors() const override { return connectors_; }
+
+  bool add_workload(const std::string& type, TableReader& parameters) override {
+    if (!ServerPart::add_workload(type, parameters)) return false;
+    connectors_.update(plan());  // curl may post more
+    return true;
+  }
+
+  bool add_checker(const std::string& name, TableReader& parameters,
+                   std::optional<CheckerFactory>& made) override {
+    made = connect_checker_table().read(name, parameters, setup_.plan, connectors_);
+    return made.has_value();
+  }
+
+  std::vector<CheckerFactory> checkers() const override {
+    std::vector<CheckerFactory> factories;
+    connect_checker_table().add_defaults(plan(), factories, connectors_);
+    return with_internal_marked(std::move(factories));
+  }
+
+  // Later systems may have given a database server more names.
+  void finish(Problems& /*problems*/) override { connectors_.update(plan()); }
 
   void add_targets(FaultTargets& targets) const override {
     for (const auto& node : Cluster(plan().cluster).connect_nodes())
@@ -42,13 +68,16 @@ class ConnectPart : public ServerPart {
   Duration further_settle() const override {
     return plan().topic_discovery + plan().capture_delay + plan().lost_worker_delay;
   }
+
+ private:
+  SharedSetup& setup_;
+  PlannedConnectors connectors_;
 };
 
 std::unique_ptr<Part> read_connect_part(TableReader& root, SharedSetup& setup) {
   read_connect(root, setup.plan);
   read_invoked_commands(root.table_value(), setup.plan, root.problems());
-  read_connectors(root, setup.plan, setup.users);
-  return std::make_unique<ConnectPart>(setup, std::vector{command_load()}, connect_checker_table());
+  return std::make_unique<ConnectPart>(setup, read_connectors(root, setup.plan, setup.users));
 }
 
 std::vector<Choice> connect_keys() {

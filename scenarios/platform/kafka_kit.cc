@@ -26,7 +26,10 @@ std::unique_ptr<Kit> kafka_kit() {
 KafkaSetup::KafkaSetup(TableReader& root)
     : PlatformSetup(std::make_shared<std::vector<System>>(kafka_systems()), root) {}
 KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan)
-    : KafkaWorld(simulation, plan, read_pipeline(plan, DatabaseTrial()),
+    : KafkaWorld(simulation, plan, PlannedConnectors::parse(plan)) {}
+KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan,
+                       const PlannedConnectors& connectors)
+    : KafkaWorld(simulation, plan, connectors, read_pipeline(plan, connectors, DatabaseTrial()),
                  store_worlds_of(kafka_systems())) {}
 std::vector<std::string> KafkaSetup::file_keys() { return kafka_kit()->file_keys(); }
 std::vector<Shrinkable> KafkaSetup::shrinkable() { return kafka_kit()->shrinkable(); }
@@ -40,7 +43,7 @@ std::vector<CheckerFactory> standing_checkers(const KafkaPlan& plan) {
   std::vector<CheckerFactory> factories;
   kafka_checker_table().add_defaults(plan, factories);
   database_checker_table().add_defaults(plan, factories);
-  connect_checker_table().add_defaults(plan, factories);
+  connect_checker_table().add_defaults(plan, factories, PlannedConnectors::parse(plan));
   return factories;
 }
 
@@ -52,7 +55,9 @@ std::optional<CheckerFactory> read_checker(const std::string& name, TableReader&
   }
   if (auto made = kafka_checker_table().read(name, parameters, plan)) return made;
   if (auto made = database_checker_table().read(name, parameters, plan)) return made;
-  if (auto made = connect_checker_table().read(name, parameters, plan)) return made;
+  if (auto made =
+          connect_checker_table().read(name, parameters, plan, PlannedConnectors::parse(plan)))
+    return made;
   parameters.fail("checker", format("\"{}\" has nothing to check: expected the [cluster], "
                                     "[[database]] or [connect] that it applies to",
                                     name));

@@ -83,9 +83,11 @@ std::optional<CheckerFactory> PlatformSetup::checker(const std::string& name,
   return std::nullopt;
 }
 
+const PlannedConnectors& PlatformSetup::connectors() const { return connectors_in(*shared_); }
+
 void PlatformSetup::finish(Problems& problems) {
   for (const auto& part : shared_->parts) part->finish(problems);
-  shared_->pipeline = read_pipeline(plan(), *shared_->databases, shared_->parts);
+  shared_->pipeline = read_pipeline(plan(), connectors(), *shared_->databases, shared_->parts);
 }
 
 report::PipelineView PlatformSetup::pipeline_view(const Value& document) const {

@@ -11,6 +11,8 @@
 
 namespace logquake::scenario {
 
+struct PlannedConnectors;
+
 using Systems = std::shared_ptr<const std::vector<System>>;
 
 class PlatformSetup : public Setup {
@@ -31,6 +33,7 @@ class PlatformSetup : public Setup {
   std::unique_ptr<World> build(sim::Simulation& simulation) const override;
 
   const KafkaPlan& plan() const { return shared_->plan; }
+  const PlannedConnectors& connectors() const;
   /// Null before finish().
   const std::shared_ptr<const Pipeline>& pipeline() const { return shared_->pipeline; }
 

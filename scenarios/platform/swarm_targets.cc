@@ -8,8 +8,6 @@
 
 #include "models/broker/config.h"
 #include "models/cluster.h"
-#include "models/connect/data/json.h"
-#include "models/connect/plugins/connector_request.h"
 #include "models/protocol/internal_topics.h"
 #include "scenarios/common/nodes.h"
 #include "scenarios/kafka/views/cluster_view.h"
@@ -49,15 +47,11 @@ void add_topic(std::string_view topic, std::int32_t partitions, FaultTargets& ta
 }
 
 /// The topics that the sinks read: sources make them while the platform runs.
-std::set<std::string> topics_of_sinks(const KafkaPlan& plan) {
+std::set<std::string> topics_of_sinks(const PlannedConnectors& connectors) {
   std::set<std::string> topics;
-  for (const auto& text : plan.operations.connectors) {
-    const auto json = connect::parse_json(text);
-    if (!json) continue;
-    std::vector<connect::ConnectorProblem> problems;
-    const auto request = connect::read_create_request(*json, problems);
-    const auto found = request.config.find("topics");
-    if (found == request.config.end()) continue;
+  for (const auto& connector : connectors.declared) {
+    const auto found = connector.config.find("topics");
+    if (found == connector.config.end()) continue;
     std::string_view left = found->second;
     while (!left.empty()) {
       const auto comma = std::min(left.find(','), left.size());
@@ -68,7 +62,8 @@ std::set<std::string> topics_of_sinks(const KafkaPlan& plan) {
   return topics;
 }
 
-void add_offices(const KafkaPlan& plan, FaultTargets& targets) {
+void add_offices(const KafkaPlan& plan, const PlannedConnectors& connectors,
+                 FaultTargets& targets) {
   targets.offices.emplace_back("controller");
   if (plan.cluster.connect_workers > 1) {
     targets.offices.emplace_back("connect-leader");
@@ -77,7 +72,7 @@ void add_offices(const KafkaPlan& plan, FaultTargets& targets) {
   if (plan.cluster.zookeeper_servers > 1) targets.offices.emplace_back("zk-leader");
   for (const auto& topic : plan.operations.topics)
     add_topic(topic.name, std::max(topic.partitions, 1), targets);
-  for (const auto& topic : topics_of_sinks(plan)) add_topic(topic, 1, targets);
+  for (const auto& topic : topics_of_sinks(connectors)) add_topic(topic, 1, targets);
   // Whoever leads the partition of a group's records coordinates the group.
   std::set<std::string> groups;
   for (const auto& group : plan.consume) groups.insert(group.workload.config.at("group.id"));
@@ -155,7 +150,8 @@ void add_deeds(const KafkaPlan& plan, FaultTargets& targets) {
 
 }  // namespace
 
-void add_swarm_targets(const KafkaPlan& plan, FaultTargets& targets) {
+void add_swarm_targets(const KafkaPlan& plan, const PlannedConnectors& connectors,
+                       FaultTargets& targets) {
   const auto add = [&targets](const auto& facts, std::string_view group) {
     for (const auto fact : facts)
       targets.moments.push_back({std::string(fact), std::string(group)});
@@ -165,7 +161,7 @@ void add_swarm_targets(const KafkaPlan& plan, FaultTargets& targets) {
     if (target.group == "consumer") targets.clients.push_back(target.node);
   }
   if (plan.cluster.brokers > 0) {
-    add_offices(plan, targets);
+    add_offices(plan, connectors, targets);
     add_deeds(plan, targets);
     add(broker_moments, "broker");
   }

@@ -4,10 +4,12 @@
 
 #include "harness/scenario/kit.h"
 #include "scenarios/common/plan/kafka_plan.h"
+#include "scenarios/connect/plan/planned_connectors.h"
 
 namespace logquake::scenario {
 
 /// Fills in the offices, moments, deeds and clients of `targets`, and spares what has one copy.
-void add_swarm_targets(const KafkaPlan& plan, FaultTargets& targets);
+void add_swarm_targets(const KafkaPlan& plan, const PlannedConnectors& connectors,
+                       FaultTargets& targets);
 
 }  // namespace logquake::scenario

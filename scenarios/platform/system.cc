@@ -87,12 +87,12 @@ class OperationsPart : public Part {
                                    std::string_view action, std::string_view argument) {
       return kafka::request_fault_problem(action, argument, brokers);
     };
-    add_swarm_targets(plan_, targets);
+    add_swarm_targets(plan_, connectors_in(setup_), targets);
   }
 
   void finish(Problems& problems) override {
     plan_.cluster.follows_settings |= plan_.is_served;
-    plan_sinks(plan_, *setup_.databases);
+    plan_sinks(plan_, connectors_in(setup_), *setup_.databases);
     for (auto& route : expected_routes()) plan_.routes.push_back(std::move(route));
     for (auto& each : uncompared_tables(plan_)) plan_.uncompared.push_back(std::move(each.topic));
     const bool has_sources = plan_.sinks.size() < plan_.operations.connectors.size();
@@ -104,13 +104,14 @@ class OperationsPart : public Part {
   }
 
   void rehearse(const Value& document, Problems& problems) const override {
-    scenario::rehearse(plan_, document, *setup_.databases, problems, setup_.pipeline.get());
+    scenario::rehearse(plan_, connectors_in(setup_), document, *setup_.databases, problems,
+                       setup_.pipeline.get());
   }
 
  private:
   /// Where no [[expect]] asks for any: those that follow from the connectors.
   std::vector<RowRoute> expected_routes() const {
-    return plan_.routes.empty() ? unstated_routes(plan_, *setup_.databases)
+    return plan_.routes.empty() ? unstated_routes(plan_, connectors_in(setup_), *setup_.databases)
                                 : std::vector<RowRoute>{};
   }
 

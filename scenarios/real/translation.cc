@@ -14,6 +14,7 @@
 #include "scenarios/common/operator_plan.h"
 #include "scenarios/connect/excuses.h"
 #include "scenarios/connect/plan/placed_connector.h"
+#include "scenarios/connect/plan/planned_connectors.h"
 #include "scenarios/connect/workloads/command_workload.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/platform/platform_setup.h"
@@ -98,10 +99,11 @@ Value placement_of(const ModelTopics& topics) {
   return Value::of_list(std::move(tables));
 }
 
-void replace_zookeeper(Value& cluster, const ClusterSettings& settings, RealTranslation& result) {
+void replace_zookeeper(Value& cluster, const KafkaPlan& plan, RealTranslation& result) {
+  const auto& settings = plan.cluster;
   const auto timeout = broker_config_of(settings)->zookeeper_session_timeout;
   std::string properties;
-  for (const auto& [name, value] : read_properties(settings.broker_properties).values()) {
+  for (const auto& [name, value] : plan.broker_settings) {
     if (!name.starts_with("zookeeper.") && name != "inter.broker.protocol.version")
       properties += format("{}={}\n", name, value);
   }
@@ -146,31 +148,32 @@ std::string for_installed_debezium(const PlacedConnector& connector, RealTransla
 }
 
 /// Why Connect has to stay a model; empty if it can be real.
-std::string why_connect_is_modelled(const KafkaPlan& plan, const InstalledCode& installed) {
+std::string why_connect_is_modelled(const KafkaPlan& plan, const PlannedConnectors& connectors,
+                                    const InstalledCode& installed) {
   if (installed.connectors.empty()) return "`logquake setup --kafka-home` installs no connectors";
   if (plan.cluster.has_schema_registry) return "Confluent's Avro converter is not installed";
-  auto bodies = plan.operations.connectors;
-  bodies.insert(bodies.end(), plan.typed_connectors.begin(), plan.typed_connectors.end());
-  for (const auto& body : bodies) {
-    const auto connector = posted_connector(body);
-    if (const auto type = connector.value("connector.class"); !type.starts_with("io.debezium."))
-      return format("{} is not installed", type.substr(type.rfind('.') + 1));
+  for (const auto* list : {&connectors.declared, &connectors.typed}) {
+    for (const auto& connector : *list) {
+      if (const auto type = connector.value("connector.class"); !type.starts_with("io.debezium."))
+        return format("{} is not installed", type.substr(type.rfind('.') + 1));
+    }
   }
   return {};
 }
 
-void translate_connect(const KafkaPlan& plan, const InstalledCode& installed,
-                       RealTranslation& result) {
+void translate_connect(const KafkaPlan& plan, const PlannedConnectors& connectors,
+                       const InstalledCode& installed, RealTranslation& result) {
   auto& connect = *result.document.find("connect");
   // With `plugins`, the user has the real connectors at hand.
-  const auto why =
-      connect.find("plugins") != nullptr ? "" : why_connect_is_modelled(plan, installed);
+  const auto why = connect.find("plugins") != nullptr
+                       ? ""
+                       : why_connect_is_modelled(plan, connectors, installed);
   if (!why.empty()) return result.modelled.push_back(format("Connect ({})", why));
   connect.set("runtime", Value::of_text("real"));
   result.real.push_back(report::counted(plan.cluster.connect_workers, "Connect worker") +
                         (installed.connectors.empty() ? "" : " with " + installed.connectors));
-  for (std::size_t at = 0; at < plan.operations.connectors.size(); ++at) {
-    const auto connector = posted_connector(plan.operations.connectors[at]);
+  for (std::size_t at = 0; at < connectors.declared.size(); ++at) {
+    const auto& connector = connectors.declared[at];
     if (connector.value("connector.class").starts_with("io.debezium.") &&
         !installed.connectors.empty())
       result.document.find("connector")
@@ -229,7 +232,7 @@ RealTranslation translate(const Scenario& scenario, std::uint64_t seed,
     document.remove(key);
   auto& cluster = *document.find("cluster");
   cluster.remove("as_bytes");
-  if (!plan.cluster.release.features.kraft) replace_zookeeper(cluster, plan.cluster, result);
+  if (!plan.cluster.release.features.kraft) replace_zookeeper(cluster, plan, result);
   if (!plan.cluster.release.is_kafka_4())
     result.changes.emplace_back(
         "eligible leader replicas and transaction protocol 2 are off, as in Kafka 3.7");
@@ -237,7 +240,8 @@ RealTranslation translate(const Scenario& scenario, std::uint64_t seed,
   if (auto placement = placement_of(topics); !placement.elements().empty())
     cluster.set("placement", std::move(placement));
   result.real.push_back(report::counted(plan.cluster.brokers, "broker") + " and the KRaft quorum");
-  if (plan.cluster.connect_workers > 0) translate_connect(plan, installed, result);
+  if (plan.cluster.connect_workers > 0)
+    translate_connect(plan, setup->connectors(), installed, result);
   list_modelled(plan, result);
   translate_faults(scenario.plan, struck, !plan.cluster.release.features.kraft, result);
   return result;

@@ -49,7 +49,8 @@ void read_streams_settings(TableReader& table, const KafkaPlan& kafka,
   const auto text = settings_text(table, "properties");
   const auto path = table.path() + ".properties";
   const auto id = config.application_id;
-  for (const auto& entry : read_properties(text.text).entries) {
+  const auto parsed = read_properties(text.text);
+  for (const auto& entry : parsed.entries) {
     auto remark = config.set(entry.key, entry.value);
     if (config.application_id != id)
       remark = {format("application.id is set by `name`, \"{}\"", config.application_id = id),
@@ -61,7 +62,7 @@ void read_streams_settings(TableReader& table, const KafkaPlan& kafka,
   }
   if (kafka.cluster.brokers == 0) return table.fail("name", "Kafka Streams needs a [cluster]");
   config.bootstrap_servers =
-      addresses_text(bootstrap_servers(kafka.cluster, text, path, table.problems()));
+      addresses_text(bootstrap_servers(kafka.cluster, text, parsed, path, table.problems()));
   const auto profile = java_client(kafka.cluster.release);
   config.consumer = with_defaults(config.consumer, profile.consumer_defaults);
   config.producer = with_defaults(config.producer, profile.producer_defaults);

@@ -22,13 +22,19 @@
 namespace logquake::scenario {
 namespace {
 
-bool has_connect(const KafkaPlan& plan) { return plan.cluster.connect_workers > 0; }
-bool has_workers(const KafkaPlan& plan) { return plan.cluster.connect_workers > 1; }
-bool has_captures(const KafkaPlan& plan) { return !captures_of(plan).empty(); }
+bool has_connect(const KafkaPlan& plan, const PlannedConnectors&) {
+  return plan.cluster.connect_workers > 0;
+}
+bool has_workers(const KafkaPlan& plan, const PlannedConnectors&) {
+  return plan.cluster.connect_workers > 1;
+}
+bool has_captures(const KafkaPlan& plan, const PlannedConnectors& connectors) {
+  return !captures_of(plan, connectors).empty();
+}
 
-bool has_wal_captures(const KafkaPlan& plan) {
-  return std::ranges::any_of(plan.operations.connectors, [](const std::string& body) {
-    return connect::is_postgres_cdc(posted_connector(body).config);
+bool has_wal_captures(const KafkaPlan&, const PlannedConnectors& connectors) {
+  return std::ranges::any_of(connectors.declared, [](const PlacedConnector& each) {
+    return connect::is_postgres_cdc(each.config);
   });
 }
 
@@ -49,18 +55,17 @@ class CheckerGroup : public Checker {
   std::vector<std::unique_ptr<Checker>> members_;
 };
 
-CheckerFactory watch_captures(const KafkaPlan& plan) {
-  auto captures = captures_of(plan);
+CheckerFactory watch_captures(const KafkaPlan& plan, const PlannedConnectors& connectors) {
+  auto captures = captures_of(plan, connectors);
   std::vector<PlacedConnector> of_wal;
   std::set<std::string> databases;
-  for (const auto& body : plan.operations.connectors) {
-    auto connector = posted_connector(body, plan.cluster);
+  for (const auto& connector : connectors.declared) {
     const auto is_it = [&](const PlannedCapture& each) {
       return each.connector == connector.name && each.settings.is_postgres();
     };
     if (std::erase_if(captures, is_it) == 0) continue;
     databases.insert(connector.database());
-    of_wal.push_back(std::move(connector));
+    of_wal.push_back(connector);
   }
   std::vector all{changes_are_captured(std::move(captures))};
   if (of_wal.empty()) return all.front();
@@ -69,21 +74,22 @@ CheckerFactory watch_captures(const KafkaPlan& plan) {
   return factory_of<CheckerGroup>(all.front().name, all);
 }
 
-bool has_exactly_once(const KafkaPlan& plan) { return has_exactly_once_sources(plan.cluster); }
+bool has_exactly_once(const KafkaPlan& plan, const PlannedConnectors&) {
+  return has_exactly_once_sources(plan);
+}
 
-CheckerFactory watch_drops(const KafkaPlan& plan) {
+CheckerFactory watch_drops(const KafkaPlan&, const PlannedConnectors& connectors) {
   std::set<std::string> tolerant;
-  auto bodies = plan.operations.connectors;
-  bodies.insert(bodies.end(), plan.typed_connectors.begin(), plan.typed_connectors.end());
-  for (const auto& body : bodies) {
-    const auto connector = posted_connector(body);
-    if (trimmed_value(connector.value("errors.tolerance")) == "all")
-      tolerant.insert(connector.name);
+  for (const auto* list : {&connectors.declared, &connectors.typed}) {
+    for (const auto& connector : *list) {
+      if (trimmed_value(connector.value("errors.tolerance")) == "all")
+        tolerant.insert(connector.name);
+    }
   }
   return no_silent_drop(std::move(tolerant));
 }
 
-CheckerFactory watch_restarts(const KafkaPlan& plan) {
+CheckerFactory watch_restarts(const KafkaPlan& plan, const PlannedConnectors&) {
   auto settings = plan.worker_settings;
   settings.try_emplace("offset.storage.topic", "connect-offsets");
   settings.try_emplace("config.storage.topic", "connect-configs");
@@ -99,8 +105,9 @@ std::vector<KeyChoice> route_keys() {
 
 std::vector<KeyChoice> mirror_keys() { return {route_keys()[0], route_keys()[1]}; }
 
-CheckerFactory read_rows_converge(TableReader& parameters, KafkaPlan& plan) {
-  plan.routes.push_back(read_row_route(parameters, plan));
+CheckerFactory read_rows_converge(TableReader& parameters, KafkaPlan& plan,
+                                  const PlannedConnectors& connectors) {
+  plan.routes.push_back(read_row_route(parameters, plan, connectors));
   return rows_converge(plan.routes.back());
 }
 
@@ -114,7 +121,7 @@ std::vector<KeyChoice> patience_key() {
                    "the longest allowed time from Kafka's acknowledgement to the offset commit")};
 }
 
-constexpr auto checker_rows = std::to_array<CheckerRow>({
+constexpr auto checker_rows = std::to_array<CheckerRowWith<PlannedConnectors>>({
     {"source-offsets-are-covered",
      "C-INV-20: a source offset is stored only after Kafka has acknowledged its records",
      has_connect, without_arguments<source_offsets_are_covered>},
@@ -135,7 +142,7 @@ constexpr auto checker_rows = std::to_array<CheckerRow>({
     {"slots-follow-offsets",
      "PG-INV-8, 12: Debezium confirms only stored offsets, and its heartbeats advance the slot",
      has_wal_captures,
-     [](const KafkaPlan& plan) {
+     [](const KafkaPlan& plan, const PlannedConnectors&) {
        return slots_follow_offsets(plan.cluster,
                                    plan.worker ? plan.worker->offset_flush_interval : Duration{});
      }},
@@ -154,7 +161,7 @@ constexpr auto checker_rows = std::to_array<CheckerRow>({
      .about = "C-SRC-4: a source offset is stored soon after Kafka acknowledges its record",
      .keys = patience_key,
      .read =
-         [](TableReader& parameters, KafkaPlan&) {
+         [](TableReader& parameters, KafkaPlan&, const PlannedConnectors&) {
            return source_offsets_are_stored(parameters.duration("within", source_offset_patience));
          }},
     {.name = "table-is-the-fold",
@@ -162,7 +169,7 @@ constexpr auto checker_rows = std::to_array<CheckerRow>({
               "tombstone",
      .keys = fold_keys,
      .read =
-         [](TableReader& parameters, KafkaPlan& plan) {
+         [](TableReader& parameters, KafkaPlan& plan, const PlannedConnectors&) {
            plan.folded_topics.push_back(parameters.required_text("topic"));
            const auto table = parameters.required_text("table");
            return on_primary(table_is_fold(plan.folded_topics.back(), table), table, plan);
@@ -172,8 +179,8 @@ constexpr auto checker_rows = std::to_array<CheckerRow>({
               "source table",
      .keys = mirror_keys,
      .read =
-         [](TableReader& parameters, KafkaPlan& plan) {
-           auto mirror = read_mirror(parameters, plan);
+         [](TableReader& parameters, KafkaPlan& plan, const PlannedConnectors& connectors) {
+           auto mirror = read_mirror(parameters, plan, connectors);
            plan.folded_topics.push_back(mirror.topic);
            return table_is_mirrored(std::move(mirror));
          }},
@@ -186,6 +193,6 @@ constexpr auto checker_rows = std::to_array<CheckerRow>({
 
 }  // namespace
 
-CheckerTable connect_checker_table() { return {checker_rows}; }
+CheckerTableWith<PlannedConnectors> connect_checker_table() { return {checker_rows}; }
 
 }  // namespace logquake::scenario

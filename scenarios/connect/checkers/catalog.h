@@ -3,9 +3,10 @@
 
 #include "scenarios/common/checker_table.h"
 #include "scenarios/common/plan/kafka_plan.h"
+#include "scenarios/connect/plan/planned_connectors.h"
 
 namespace logquake::scenario {
 
-CheckerTable connect_checker_table();
+CheckerTableWith<PlannedConnectors> connect_checker_table();
 
 }  // namespace logquake::scenario

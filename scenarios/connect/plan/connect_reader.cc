@@ -46,12 +46,12 @@ void call_server(ClusterSettings& cluster, const PlacedConnector& connector,
 }
 
 // What Connect itself would say against a connector that is posted to it.
-void judge(const PlacedConnector& connector, const std::string& usual_name,
-           const ClusterSettings& cluster, Problems& problems) {
-  const auto resolve = [&cluster](std::string_view where) {
+void judge(const PlacedConnector& connector, const std::string& usual_name, const KafkaPlan& plan,
+           Problems& problems) {
+  const auto resolve = [&cluster = plan.cluster](std::string_view where) {
     return Cluster(cluster).resolve_database(where);
   };
-  const bool is_exactly_once = has_exactly_once_sources(cluster);
+  const bool is_exactly_once = has_exactly_once_sources(plan);
   if (const auto unmet = connect::unmet_exactly_once(connector.config, is_exactly_once))
     connector.fail(problems, unmet->key, format("{} Expected {}", unmet->message, unmet->expected));
   if (const std::string key = "transaction.boundary";
@@ -100,12 +100,13 @@ void read_connect(TableReader& root, KafkaPlan& plan) {
   for (const auto* key : {"runtime", "plugins"}) table->know(key);  // read by scenarios/real
   // A real worker judges its own settings, and those of its connectors.
   const bool is_real = runs_real_code(root.table_value(), "connect");
-  if (!is_real)
-    read_settings(*table, "properties", UnknownSetting::is_told, connect::check_worker_settings);
-  const auto servers =
-      bootstrap_servers(plan.cluster, properties, "connect.properties", root.problems());
-  plan.cluster.connect_properties = properties.text;
   const auto parsed = read_properties(properties.text);
+  if (!is_real)
+    report_settings(*table, "properties", UnknownSetting::is_told,
+                    connect::check_worker_settings(parsed));
+  const auto servers =
+      bootstrap_servers(plan.cluster, properties, parsed, "connect.properties", root.problems());
+  plan.cluster.connect_properties = properties.text;
   plan.worker_settings = parsed.values();
   for (const auto& name : connect::unsimulated_settings(plan.worker_settings)) {
     if (!is_real)
@@ -152,7 +153,8 @@ void let_in(const PlacedConnector& connector, KafkaPlan& plan, DatabaseUsers& us
   }
 }
 
-void read_connectors(TableReader& root, KafkaPlan& plan, DatabaseUsers& users) {
+PlannedConnectors read_connectors(TableReader& root, KafkaPlan& plan, DatabaseUsers& users) {
+  PlannedConnectors connectors;
   for (auto& table : root.tables("connector")) {
     const auto text = table.placed_text("json");
     const auto name = table.text("name", format("connector-{}", plan.operations.names.size() + 1));
@@ -162,36 +164,36 @@ void read_connectors(TableReader& root, KafkaPlan& plan, DatabaseUsers& users) {
     }
     if (text.source != nullptr && text.source->is_missing) continue;
     if (plan.cluster.connect_workers == 0) root.fail("connector", "a connector needs [connect]");
-    const auto connector = read_connector(text, name, format("{}.json", table.path()));
+    auto connector = read_connector(text, name, format("{}.json", table.path()));
     let_in(connector, plan, users, table.problems());
     note_created_topics(connector.config, plan);
     plan.cluster.has_schema_registry |= names_avro(connector.body);
     if (auto& own = plan.cluster.standalone_connectors) own->push_back(connector.body);
     if (!runs_real_code(root.table_value(), "connect") ||
         !connector.config.contains("connector.class"))
-      judge(connector, name, plan.cluster, table.problems());
+      judge(connector, name, plan, table.problems());
     plan.operations.connectors.push_back(connector.body);
     plan.operations.names.push_back(connector.name);
+    connectors.declared.push_back(std::move(connector));
   }
+  connectors.update(plan);
+  return connectors;
 }
 
-std::string server_of_connector(const KafkaPlan& plan, const std::string& connector) {
-  const auto& names = plan.operations.names;
-  const auto at = static_cast<std::size_t>(std::ranges::find(names, connector) - names.begin());
-  if (!plan.has_replicas || at == names.size()) return {};
-  const auto login = posted_connector(plan.operations.connectors[at]).login();
+std::string server_of_connector(const KafkaPlan& plan, const PlacedConnector& connector) {
+  if (!plan.has_replicas) return {};
+  const auto login = connector.login();
   if (!login) return {};
   const auto server = Cluster(plan.cluster).resolve_database(login->host_and_port);
   return server ? server->host : std::string();
 }
 
-RowRoute with_servers(RowRoute route, const KafkaPlan& plan) {
+RowRoute with_servers(RowRoute route, const KafkaPlan& plan, const PlannedConnectors& connectors) {
   if (!plan.has_replicas) return route;
-  for (const auto& body : plan.operations.connectors) {
-    const auto connector = posted_connector(body);
+  for (const auto& connector : connectors.declared) {
     if (!route.carriers.empty() && !route.carriers.contains(connector.name)) continue;
     (connector.is_source() ? route.from_server : route.to_server) =
-        server_of_connector(plan, connector.name);
+        server_of_connector(plan, connector);
   }
   return route;
 }
@@ -204,14 +206,8 @@ bool has_twin_databases(const ClusterSettings& cluster) {
   });
 }
 
-bool has_exactly_once_sources(const ClusterSettings& cluster) {
-  if (cluster.connect_workers == 0 || cluster.standalone_connectors) return false;
-  const auto text = Cluster(cluster).worker_settings().properties;
-  // Parsing is costly, and only an escape can hide the key.
-  if (text.find("exactly.once") == std::string::npos && text.find('\\') == std::string::npos)
-    return false;
-  const auto worker = connect::WorkerConfig::from(text);
-  return worker && worker->is_exactly_once;
+bool has_exactly_once_sources(const KafkaPlan& plan) {
+  return plan.worker && plan.worker->is_exactly_once && !plan.cluster.standalone_connectors;
 }
 
 }  // namespace logquake::scenario

@@ -28,12 +28,13 @@ std::optional<PlannedCapture> capture_by(const PlacedConnector& connector, const
 }
 
 /// The connector as the last command that configures it leaves it.
-PlacedConnector as_last_configured(PlacedConnector connector, const KafkaPlan& plan) {
-  for (const auto& body : plan.typed_connectors) {
-    auto typed = posted_connector(body, plan.cluster);
-    if (typed.name == connector.name && capture_by(typed, plan)) connector = std::move(typed);
+const PlacedConnector& as_last_configured(const PlacedConnector& connector, const KafkaPlan& plan,
+                                          const PlannedConnectors& connectors) {
+  const auto* last = &connector;
+  for (const auto& typed : connectors.typed) {
+    if (typed.name == connector.name && capture_by(typed, plan)) last = &typed;
   }
-  return connector;
+  return *last;
 }
 
 /// Whether shape() knows what the transformation does to a row.
@@ -117,27 +118,28 @@ std::string complete(Mirror& mirror, const PlacedConnector& source, const Placed
 
 }  // namespace
 
-std::vector<PlannedCapture> captures_of(const KafkaPlan& plan) {
+std::vector<PlannedCapture> captures_of(const KafkaPlan& plan,
+                                        const PlannedConnectors& connectors) {
   std::vector<PlannedCapture> captures;
-  for (const auto& body : plan.operations.connectors) {
-    auto capture = capture_by(posted_connector(body), plan);
+  for (const auto& connector : connectors.declared) {
+    auto capture = capture_by(connector, plan);
     if (capture && !plan.operations.steered.contains(capture->connector))
       captures.push_back(std::move(*capture));
   }
   return captures;
 }
 
-Mirror read_mirror(TableReader& parameters, const KafkaPlan& plan) {
+Mirror read_mirror(TableReader& parameters, const KafkaPlan& plan,
+                   const PlannedConnectors& connectors) {
   Mirror mirror{parameters.required_text("from"), parameters.required_text("to")};
   const auto dot = mirror.from.find('.');
   const auto database = without_server(mirror.from.substr(0, dot));
   const auto table = mirror.from.substr(dot + 1);
   auto why = format("no CDC connector captures \"{}\" (expected \"database.table\")", mirror.from);
-  for (const auto& body : plan.operations.connectors) {
-    const auto posted = posted_connector(body, plan.cluster);
+  for (const auto& posted : connectors.declared) {
     const auto first = capture_by(posted, plan);
-    const auto source = as_last_configured(posted, plan);
-    const auto capture = source.body == body ? first : capture_by(source, plan);
+    const auto& source = as_last_configured(posted, plan, connectors);
+    const auto capture = source.body == posted.body ? first : capture_by(source, plan);
     if (!capture || dot == std::string::npos || !capture->settings.captures(database, table) ||
         source.with_server(without_server(mirror.from)) != mirror.from)
       continue;
@@ -146,12 +148,11 @@ Mirror read_mirror(TableReader& parameters, const KafkaPlan& plan) {
     mirror.former_server = first && first->server != capture->server ? first->server : "";
     mirror.topic = source.routed(capture->settings.topic_of(database, table)).value_or("");
     why = format("no sink writes the topic \"{}\" to \"{}\"", mirror.topic, mirror.to);
-    for (const auto& other : plan.operations.connectors) {
-      const auto sink = posted_connector(other, plan.cluster);
+    for (const auto& sink : connectors.declared) {
       if (sink.is_source() || !sink.reads(mirror.topic) || sink.table_of(mirror.topic) != mirror.to)
         continue;
       mirror.sink = sink.name;
-      mirror.to_server = server_of_connector(plan, sink.name);
+      mirror.to_server = server_of_connector(plan, sink);
       why = complete(mirror, source, sink);
       if (why.empty()) return mirror;
     }

@@ -134,8 +134,8 @@ std::string title_of_connector(const PlacedConnector& connector) {
   return (connector.is_source() ? "source " : "sink ") + connector.name;
 }
 
-void describe_connectors(const KafkaPlan& plan, const DatabaseTrial& databases,
-                         Pipeline& pipeline) {
+void describe_connectors(const KafkaPlan& plan, const PlannedConnectors& connectors,
+                         const DatabaseTrial& databases, Pipeline& pipeline) {
   auto worker = plan.worker_settings;
   pipeline.hosts.insert({"connect",
                          {{{"connect", "properties"}},
@@ -148,22 +148,21 @@ void describe_connectors(const KafkaPlan& plan, const DatabaseTrial& databases,
   for (const auto& topic : plan.operations.topics)
     pipeline.stores.try_emplace(topic_id(topic.name));
 
-  std::vector<std::pair<PlacedConnector, std::string>> connectors;
-  for (const auto& body : plan.operations.connectors)
-    connectors.emplace_back(posted_connector(body, plan.cluster),
-                            format("connector.{}", connectors.size()));
-  for (const auto& body : plan.typed_connectors)
-    connectors.emplace_back(posted_connector(body, plan.cluster), "");
+  std::vector<std::pair<const PlacedConnector&, std::string>> tables;
+  tables.reserve(connectors.declared.size() + connectors.typed.size());
+  for (const auto& each : connectors.declared)
+    tables.emplace_back(each, format("connector.{}", tables.size()));
+  for (const auto& each : connectors.typed) tables.emplace_back(each, "");
   // Sources first, because a sink may subscribe by pattern.
-  for (const auto& [connector, table] : connectors) {
+  for (const auto& [connector, table] : tables) {
     if (!connector.is_source()) continue;
     ConnectorLink(connector, table, worker)
-        .add_source(databases, has_exactly_once_sources(plan.cluster), pipeline);
+        .add_source(databases, has_exactly_once_sources(plan), pipeline);
     if (connector.description().own_topics == nullptr) continue;
     for (auto& topic : connector.description().own_topics(connector.config))
       pipeline.internal_topics.insert(std::move(topic));
   }
-  for (const auto& [connector, table] : connectors) {
+  for (const auto& [connector, table] : tables) {
     if (!connector.is_source() && !connector.config.empty())
       ConnectorLink(connector, table, worker).add_sink(pipeline);
   }

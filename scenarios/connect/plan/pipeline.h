@@ -4,6 +4,7 @@
 #include "scenarios/common/pipeline.h"
 #include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/connect/plan/placed_connector.h"
+#include "scenarios/connect/plan/planned_connectors.h"
 
 namespace logquake::scenario {
 
@@ -11,6 +12,7 @@ namespace logquake::scenario {
 std::string title_of_connector(const PlacedConnector& connector);
 
 /// `databases` has the tables that sources may read.
-void describe_connectors(const KafkaPlan& plan, const DatabaseTrial& databases, Pipeline& pipeline);
+void describe_connectors(const KafkaPlan& plan, const PlannedConnectors& connectors,
+                         const DatabaseTrial& databases, Pipeline& pipeline);
 
 }  // namespace logquake::scenario

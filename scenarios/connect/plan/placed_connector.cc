@@ -16,6 +16,13 @@
 #include "sim/base/setting_values.h"
 
 namespace logquake::scenario {
+namespace {
+
+bool starts_at_once(std::optional<connect::TargetState> initial_state) {
+  return !initial_state || *initial_state == connect::TargetState::started;
+}
+
+}  // namespace
 
 std::string PlacedConnector::value(const std::string& key) const {
   const auto found = config.find(key);
@@ -140,9 +147,14 @@ void PlacedConnector::tell(Problems& problems, const std::string& key,
 PlacedConnector read_connector(const PlacedText& text, const std::string& usual_name,
                                const std::string& path) {
   const auto read = connect::read_connector_text(text.text, usual_name);
-  return {
-      text,       path, read.request.name, read.body, connect::config_as_read(read.request.config),
-      read.places};
+  return {text,
+          path,
+          read.request.name,
+          read.body,
+          connect::config_as_read(read.request.config),
+          read.places,
+          {},
+          starts_at_once(read.request.initial_state)};
 }
 
 PlacedConnector posted_connector(const std::string& body) {
@@ -154,14 +166,7 @@ PlacedConnector posted_connector(const std::string& body) {
   auto request = connect::read_create_request(*json, problems);
   connector.name = std::move(request.name);
   connector.config = connect::config_as_read(request.config);
-  connector.is_started = request.initial_state.value_or(connect::TargetState::started) ==
-                         connect::TargetState::started;
-  return connector;
-}
-
-PlacedConnector posted_connector(const std::string& body, const ClusterSettings& cluster) {
-  auto connector = posted_connector(body);
-  connector.locate(cluster);
+  connector.is_started = starts_at_once(request.initial_state);
   return connector;
 }
 

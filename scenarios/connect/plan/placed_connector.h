@@ -33,7 +33,7 @@ struct PlacedConnector {
   std::map<std::string, std::string> config;  // empty where it cannot be read
   std::map<std::string, TextPlace> places;    // of its keys
   std::vector<std::string> matched_topics{};  // by topics.regex; see match_topics()
-  bool is_started = true;  // of a posted one: its initial_state is neither PAUSED nor STOPPED
+  bool is_started = true;                     // its initial_state is neither PAUSED nor STOPPED
 
   std::string server_suffix{};  // "@database-2" if an earlier server has a database of that name
 
@@ -92,8 +92,6 @@ PlacedConnector read_connector(const PlacedText& text, const std::string& usual_
 
 /// Of a body as it is posted: it has no places.
 PlacedConnector posted_connector(const std::string& body);
-/// The same, and located.
-PlacedConnector posted_connector(const std::string& body, const ClusterSettings& cluster);
 
 /// Tells the sinks with topics.regex which topics there will be: those of the sources, and `others`.
 void match_topics(std::vector<PlacedConnector>& connectors, std::set<std::string> others,

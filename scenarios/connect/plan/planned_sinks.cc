@@ -41,18 +41,18 @@ std::set<std::string> topics_beside_sources(const KafkaPlan& plan) {
   return topics;
 }
 
-std::vector<PlacedConnector> posted_connectors(const KafkaPlan& plan,
-                                               const DatabaseTrial& databases) {
-  std::vector<PlacedConnector> connectors;
-  for (const auto& body : plan.operations.connectors)
-    connectors.push_back(posted_connector(body, plan.cluster));
-  match_topics(connectors, topics_beside_sources(plan), databases);
-  return connectors;
+std::vector<PlacedConnector> with_matched_topics(const KafkaPlan& plan,
+                                                 const PlannedConnectors& connectors,
+                                                 const DatabaseTrial& databases) {
+  auto matched = connectors.declared;
+  match_topics(matched, topics_beside_sources(plan), databases);
+  return matched;
 }
 
-void plan_sinks(KafkaPlan& plan, const DatabaseTrial& databases) {
+void plan_sinks(KafkaPlan& plan, const PlannedConnectors& connectors,
+                const DatabaseTrial& databases) {
   plan.sinks.clear();
-  for (const auto& connector : posted_connectors(plan, databases)) {
+  for (const auto& connector : with_matched_topics(plan, connectors, databases)) {
     const bool has_pattern = !connector.value("topics.regex").empty();
     auto tables = connector.tables_written();
     if (connector.is_source() || (tables.empty() && !has_pattern)) continue;
@@ -60,7 +60,7 @@ void plan_sinks(KafkaPlan& plan, const DatabaseTrial& databases) {
     if (has_pattern)
       plan.topic_discovery = std::max(plan.topic_discovery, metadata_age(connector, plan));
   }
-  for (const auto& capture : captures_of(plan)) {
+  for (const auto& capture : captures_of(plan, connectors)) {
     // The longest wait is that of a snapshot query whose server has lost power.
     const auto& wal = capture.settings.postgres;
     const auto reconnect =

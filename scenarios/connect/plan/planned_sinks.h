@@ -8,16 +8,19 @@
 
 #include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/connect/plan/placed_connector.h"
+#include "scenarios/connect/plan/planned_connectors.h"
 
 namespace logquake::scenario {
 
 /// The scenario's own topics, and those that its loads write to.
 std::set<std::string> topics_beside_sources(const KafkaPlan& plan);
 /// The plan's connectors, with the topics that their patterns match.
-std::vector<PlacedConnector> posted_connectors(const KafkaPlan& plan,
-                                               const DatabaseTrial& databases);
+std::vector<PlacedConnector> with_matched_topics(const KafkaPlan& plan,
+                                                 const PlannedConnectors& connectors,
+                                                 const DatabaseTrial& databases);
 
 /// Fills in the plan's `sinks`, `topic_discovery` and `capture_delay`, once all connectors and loads are read.
-void plan_sinks(KafkaPlan& plan, const DatabaseTrial& databases);
+void plan_sinks(KafkaPlan& plan, const PlannedConnectors& connectors,
+                const DatabaseTrial& databases);
 
 }  // namespace logquake::scenario

@@ -167,10 +167,8 @@ void shape(RowRoute& route, const PlacedConnector& connector, const std::string&
   Shaping(route).pass({&connector, topic});
 }
 
-RowRoute shaped_by(RowRoute route, const std::vector<std::string>& connectors) {
-  std::vector<PlacedConnector> posted;
-  for (const auto& body : connectors) posted.push_back(posted_connector(body));
-  auto carriers = pairs_on(route, posted);
+RowRoute shaped_by(RowRoute route, const std::vector<PlacedConnector>& connectors) {
+  auto carriers = pairs_on(route, connectors);
   for (const auto& carrier : carriers) route.carriers.insert(carrier.connector->name);
   const auto transforms = [](const Carrier& carrier) {
     return !carrier.connector->value("transforms").empty() ||
@@ -179,7 +177,7 @@ RowRoute shaped_by(RowRoute route, const std::vector<std::string>& connectors) {
   if (carriers.size() > 2 && std::ranges::any_of(carriers, transforms))
     route.obscured = "they arrive by several routes, with transformations or queries";
   if (carriers.empty()) {
-    for (const auto& connector : posted) {
+    for (const auto& connector : connectors) {
       const auto& table = connector.is_source() ? route.from : route.to;
       const auto dot = table.find('.');
       if (connector.database() == table.substr(0, dot))

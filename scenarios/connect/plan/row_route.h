@@ -20,10 +20,10 @@ struct PlacedConnector;
 /// Adds what the connector does to the records of that topic.
 void shape(RowRoute& route, const PlacedConnector& connector, const std::string& topic);
 
-/// The route as the connectors' settings shape it. Of `connectors`, JSON as posted, those count
+/// The route as the connectors' settings shape it. Of `connectors`, those count
 /// that bring `from` to `to`; where no two are seen to, those that read the one's database or write
 /// into the other's.
-RowRoute shaped_by(RowRoute route, const std::vector<std::string>& connectors);
+RowRoute shaped_by(RowRoute route, const std::vector<PlacedConnector>& connectors);
 
 /// Whether the answer may change by itself: the query asks for the time, or for chance.
 bool is_volatile(const std::string& query);

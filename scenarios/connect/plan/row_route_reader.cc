@@ -26,7 +26,8 @@ std::string in_a_database(const std::string& table, const KafkaPlan& plan) {
 
 }  // namespace
 
-RowRoute read_row_route(TableReader& parameters, const KafkaPlan& plan) {
+RowRoute read_row_route(TableReader& parameters, const KafkaPlan& plan,
+                        const PlannedConnectors& connectors) {
   RowRoute route;
   route.from = parameters.required_text("from");
   route.to = parameters.required_text("to");
@@ -56,14 +57,13 @@ RowRoute read_row_route(TableReader& parameters, const KafkaPlan& plan) {
                "[[connector]]s, found {}",
                route.from, route.to, source_and_sink, found));
   }
-  route = with_servers(shaped_by(std::move(route), plan.operations.connectors), plan);
+  route = with_servers(shaped_by(std::move(route), connectors.declared), plan, connectors);
   const auto is_polled =
-      std::ranges::any_of(plan.operations.connectors, [&](const std::string& body) {
-        const auto connector = posted_connector(body);
+      std::ranges::any_of(connectors.declared, [&](const PlacedConnector& connector) {
         return connector.is_source() && !connector.is_log_based() &&
                (route.carriers.empty() || route.carriers.contains(connector.name));
       });
-  if (!is_polled && !captures_of(plan).empty()) {
+  if (!is_polled && !captures_of(plan, connectors).empty()) {
     parameters.fail(
         "checker",
         "\"rows-converge\" is for a JDBC source; for a CDC connector use \"table-is-mirrored\"");

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "scenarios/connect/plan/placed_connector.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -11,10 +12,10 @@ namespace {
 RowRoute shaped(const std::string& kind, const std::string& url, const std::string& settings) {
   return shaped_by(
       {.from = "src.users", .to = "copy.users"},
-      {logquake::format(
+      {posted_connector(logquake::format(
           R"({{"name": "c", "config": {{"connector.class": "io.confluent.connect.jdbc.Jdbc{}Connector",
                    "connection.url": "jdbc:mysql://localhost:3306/{}"{}}}}})",
-          kind, url, settings)});
+          kind, url, settings))});
 }
 
 TEST(RowRoute, IsStraightWithoutSettings) {

@@ -116,8 +116,9 @@ void ignore_dropped_columns(RowRoute& route, const database::TableSchema* table)
 
 /// The connectors that run from the start, with settings that do not matter to rows.
 std::vector<PlacedConnector> plain_connectors(const KafkaPlan& plan,
+                                              const PlannedConnectors& connectors,
                                               const DatabaseTrial& databases) {
-  auto plain = posted_connectors(plan, databases);
+  auto plain = with_matched_topics(plan, connectors, databases);
   std::erase_if(plain, [&](const PlacedConnector& connector) {
     return !connector.is_started || plan.is_taken_over(connector.name) ||
            !is_plain_jdbc(connector, databases);
@@ -127,26 +128,27 @@ std::vector<PlacedConnector> plain_connectors(const KafkaPlan& plan,
 
 }  // namespace
 
-std::vector<RowRoute> unstated_routes(const KafkaPlan& plan, const DatabaseTrial& databases) {
+std::vector<RowRoute> unstated_routes(const KafkaPlan& plan, const PlannedConnectors& connectors,
+                                      const DatabaseTrial& databases) {
   std::vector<RowRoute> routes;
   if (has_twin_databases(plan.cluster)) return routes;  // the ledger compares them
-  const auto connectors = plain_connectors(plan, databases);
-  for (const auto& source : connectors) {
+  const auto plain = plain_connectors(plan, connectors, databases);
+  for (const auto& source : plain) {
     if (!source.is_source() || source.is_log_based() || !reads_soon(source)) continue;
     for (const auto& table : source.tables_read(databases)) {
       if (plan.sql.empty() && !databases.has_rows(source.database(), table)) continue;
       const auto topic = source.topic_of(table);
       const auto key = key_of(source, table, databases);
-      for (const auto& sink : connectors) {
+      for (const auto& sink : plain) {
         if (sink.is_source() || key.empty() || !keeps_rows_apart(sink, key)) continue;
         if (!topic || !sink.reads(*topic)) continue;
         auto route = shaped_by({.from = format("{}.{}", source.database(), table),
                                 .to = sink.table_of(*topic),
                                 .key = key},
-                               plan.operations.connectors);
+                               connectors.declared);
         ignore_dropped_columns(route, databases.schema(source.database(), table));
         if (!route.to.empty() && route.obscured.empty() && !databases.is_view(route.to))
-          routes.push_back(with_servers(std::move(route), plan));
+          routes.push_back(with_servers(std::move(route), plan, connectors));
       }
     }
   }

@@ -28,7 +28,7 @@ std::string line_of_missing(const RowTracker& rows, const std::string& first, st
 }
 
 ConnectWorld::ConnectWorld(sim::Simulation& simulation, const KafkaPlan& plan,
-                           const ClusterWorld& cluster)
+                           const PlannedConnectors& connectors, const ClusterWorld& cluster)
     : simulation_(simulation),
       plan_(plan),
       view_(cluster.view()),
@@ -48,7 +48,7 @@ ConnectWorld::ConnectWorld(sim::Simulation& simulation, const KafkaPlan& plan,
   }
   for (const auto& route : plan.routes)
     rows_.push_back(shared_rows(route).fed_by(simulation.trace()));
-  for (const auto& capture : captures_of(plan)) {
+  for (const auto& capture : captures_of(plan, connectors)) {
     if (capture.settings.is_postgres()) {
       wal_connectors_.push_back(capture.connector);
     } else {

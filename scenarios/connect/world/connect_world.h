@@ -12,6 +12,7 @@
 #include "harness/scenario/kit.h"
 #include "scenarios/common/client_nodes.h"
 #include "scenarios/common/plan/kafka_plan.h"
+#include "scenarios/connect/plan/planned_connectors.h"
 #include "scenarios/connect/views/captured_changes.h"
 #include "scenarios/connect/views/copy_work.h"
 #include "scenarios/connect/views/obstacles.h"
@@ -34,7 +35,8 @@ std::string line_of_missing(const RowTracker& rows, const std::string& first, st
 
 class ConnectWorld : public World {
  public:
-  ConnectWorld(sim::Simulation& simulation, const KafkaPlan& plan, const ClusterWorld& cluster);
+  ConnectWorld(sim::Simulation& simulation, const KafkaPlan& plan,
+               const PlannedConnectors& connectors, const ClusterWorld& cluster);
 
   void start_load() override { terminals_.start(simulation_); }
   bool load_done() const override { return are_finished(terminals()); }

@@ -9,11 +9,11 @@
 namespace logquake::scenario {
 
 std::vector<sim::Address> bootstrap_servers(const ClusterSettings& settings,
-                                            const PlacedText& properties, const std::string& path,
+                                            const PlacedText& properties,
+                                            const PropertiesText& parsed, const std::string& path,
                                             Problems& problems) {
   const Cluster cluster(settings);
-  const auto text = read_properties(properties.text);
-  const auto* entry = text.find("bootstrap.servers");
+  const auto* entry = parsed.find("bootstrap.servers");
   if (entry == nullptr) return cluster.bootstrap_servers();
   std::vector<sim::Address> servers;
   for (const auto& each : list_value(entry->value)) {

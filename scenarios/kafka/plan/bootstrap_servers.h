@@ -7,13 +7,15 @@
 #include "harness/document/problems.h"
 #include "harness/document/table_reader.h"
 #include "models/cluster.h"
+#include "sim/base/properties_text.h"
 
 namespace logquake::scenario {
 
 /// All brokers where the setting is missing, or names the machines of somewhere else, which is told
 /// after `path`.
 std::vector<sim::Address> bootstrap_servers(const ClusterSettings& cluster,
-                                            const PlacedText& properties, const std::string& path,
+                                            const PlacedText& properties,
+                                            const PropertiesText& parsed, const std::string& path,
                                             Problems& problems);
 
 /// "broker-1:9092,broker-2:9092"

@@ -15,27 +15,29 @@
 namespace logquake::scenario {
 namespace {
 
-void read_own_settings(TableReader& table, const kafka::BrokerConfig& shared, std::string& lines) {
-  const auto report =
-      read_settings(table, "properties", UnknownSetting::fails, kafka::check_broker_settings);
-  if (!report.ok()) return;
+/// Returns the settings that it has added to `lines`.
+PropertiesText read_own_settings(TableReader& table, const kafka::BrokerConfig& shared,
+                                 std::string& lines) {
   const auto placed = settings_text(table, "properties");
-  for (const auto& entry : read_properties(placed.text).entries) {
+  auto parsed = read_properties(placed.text);
+  const auto report = kafka::check_broker_settings(parsed);
+  report_settings(table, "properties", UnknownSetting::fails, report);
+  if (!report.ok()) return {};
+  for (const auto& entry : parsed.entries) {
     const auto fits = kafka::with_own_settings(shared, {{entry.key, entry.value}});
     if (fits) continue;
     placed.add_problem(table.problems(), entry.key_place.offset,
                        format("{}.properties: {}", table.path(), fits.error().message));
   }
   lines += placed.text + "\n";
+  return parsed;
 }
 
-std::vector<std::string> without_rack(const ClusterSettings& cluster) {
+std::vector<std::string> without_rack(const ClusterSettings& cluster,
+                                      const std::set<int>& with_rack) {
   std::vector<std::string> nodes;
   for (int number = 1; number <= cluster.brokers; ++number) {
-    const auto own = cluster.own_broker_properties.find(number);
-    if (own == cluster.own_broker_properties.end() ||
-        read_properties(own->second).find("broker.rack") == nullptr)
-      nodes.push_back(broker_node(kafka::BrokerId(number)));
+    if (!with_rack.contains(number)) nodes.push_back(broker_node(kafka::BrokerId(number)));
   }
   return nodes;
 }
@@ -57,6 +59,8 @@ void read_brokers(TableReader& root, KafkaPlan& plan) {
   if (cluster.brokers == 0) root.fail("broker", "a broker needs a [cluster]");
   const auto shared = broker_config_of(cluster);
   std::set<int> seen;
+  std::set<int> with_rack;  // so far only read_racks() has written lines
+  for (const auto& [number, lines] : cluster.own_broker_properties) with_rack.insert(number);
   for (auto& table : tables) {
     const auto number = static_cast<int>(
         table.integer("id", std::ssize(seen) + 1, 1, std::max(cluster.brokers, 1)));
@@ -64,10 +68,11 @@ void read_brokers(TableReader& root, KafkaPlan& plan) {
     if (!table.has("id") && number > cluster.brokers && cluster.brokers > 0)
       table.fail("id", format("expected at most {} brokers, the value of cluster.brokers",
                               cluster.brokers));
-    read_own_settings(table, shared ? *shared : kafka::BrokerConfig{},
-                      cluster.own_broker_properties[number]);
+    const auto own = read_own_settings(table, shared ? *shared : kafka::BrokerConfig{},
+                                       cluster.own_broker_properties[number]);
+    if (own.find("broker.rack") != nullptr) with_rack.insert(number);
   }
-  const auto homeless = without_rack(cluster);
+  const auto homeless = without_rack(cluster, with_rack);
   if (shared && shared->rack.empty() && !homeless.empty() &&
       std::ssize(homeless) < cluster.brokers) {
     root.fail("broker", format("Not all brokers have rack information for replica rack aware "

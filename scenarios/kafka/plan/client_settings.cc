@@ -10,14 +10,14 @@ namespace logquake::scenario {
 kafka::Config read_client_settings(TableReader& parameters, const ClusterSettings& cluster,
                                    const ClientCheck& check, const kafka::Config& given,
                                    std::string_view key) {
-  const auto report =
-      read_settings(parameters, key, UnknownSetting::is_told,
-                    [&](const PropertiesText& properties) { return check(properties, given); });
+  const auto text = settings_text(parameters, key);
+  const auto parsed = read_properties(text.text);
+  const auto report = check(parsed, given);
+  report_settings(parameters, key, UnknownSetting::is_told, report);
   kafka::Config config(report.settings.begin(), report.settings.end());
   for (const auto& [name, value] : given) config.try_emplace(name, value);
-  config["bootstrap.servers"] = addresses_text(
-      bootstrap_servers(cluster, settings_text(parameters, key),
-                        format("{}.{}", parameters.path(), key), parameters.problems()));
+  config["bootstrap.servers"] = addresses_text(bootstrap_servers(
+      cluster, text, parsed, format("{}.{}", parameters.path(), key), parameters.problems()));
   if (config.contains("group.protocol") && !cluster.release.features.consumer_groups) {
     if (const auto consumer = kafka::parse_consumer_config(config);
         consumer && consumer->uses_consumer_protocol)

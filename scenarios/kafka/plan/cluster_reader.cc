@@ -59,14 +59,15 @@ void read_cluster(TableReader& root, KafkaPlan& plan) {
     table->know(key);  // read by scenarios/real
   plan.sends_bytes = table->boolean("as_bytes", false);
   cluster.broker_properties = settings_text(*table, "properties").text;
-  read_release(*table, cluster);
+  const auto parsed = read_properties(cluster.broker_properties);
+  read_release(*table, parsed, cluster);
   plan.operations.brokers = cluster.brokers;
   plan.is_administered = table->boolean("administered", false);
   plan.operations.admin = {
       {"bootstrap.servers", addresses_text(Cluster(cluster).bootstrap_servers())},
       {"client.id", "operator"}};
-  const auto report =
-      read_settings(*table, "properties", UnknownSetting::fails, kafka::check_broker_settings);
+  const auto report = kafka::check_broker_settings(parsed);
+  report_settings(*table, "properties", UnknownSetting::fails, report);
   plan.broker_settings = report.settings;
   const auto config = kafka::BrokerConfig::of_release(plan.cluster.release, report.settings);
   if (!config) {

@@ -44,9 +44,10 @@ void read_controllers(TableReader& table, ClusterSettings& cluster,
       table.integer("controllers", listed > 0 ? std::min(listed, most) : usual, 1, most));
 }
 
-void notice_removed_settings(TableReader& table, const kafka::Release& release) {
+void notice_removed_settings(TableReader& table, const PropertiesText& parsed,
+                             const kafka::Release& release) {
   const auto placed = settings_text(table, "properties");
-  for (const auto& entry : read_properties(placed.text).entries) {
+  for (const auto& entry : parsed.entries) {
     const bool is_of_zookeeper =
         entry.key.starts_with("zookeeper.") || entry.key == "inter.broker.protocol.version";
     if (release.has_removed(entry.key) || is_of_zookeeper)
@@ -58,8 +59,8 @@ void notice_removed_settings(TableReader& table, const kafka::Release& release) 
 
 }  // namespace
 
-void read_release(TableReader& table, ClusterSettings& cluster) {
-  auto properties = read_properties(cluster.broker_properties).values();
+void read_release(TableReader& table, const PropertiesText& parsed, ClusterSettings& cluster) {
+  auto properties = parsed.values();
   const bool is_kafka_4 = table.choice("version", {"3.7", "4.3"}, "3.7") == "4.3";
   const auto is_set = [&properties](const char* name) {
     return properties.contains(name) && !properties[name].empty();
@@ -87,7 +88,7 @@ void read_release(TableReader& table, ClusterSettings& cluster) {
   }
   if (is_kraft) {
     cluster.zookeeper_servers = 0;
-    notice_removed_settings(table, cluster.release);
+    notice_removed_settings(table, parsed, cluster.release);
   } else if (has_roles) {
     table.problems().notice(
         table.place_of("properties"),

@@ -2,10 +2,11 @@
 #pragma once
 
 #include "scenarios/kafka/plan/cluster_reader.h"
+#include "sim/base/properties_text.h"
 
 namespace logquake::scenario {
 
 /// After the brokers and their properties are read.
-void read_release(TableReader& table, ClusterSettings& cluster);
+void read_release(TableReader& table, const PropertiesText& parsed, ClusterSettings& cluster);
 
 }  // namespace logquake::scenario

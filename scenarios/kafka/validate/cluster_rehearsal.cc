@@ -10,6 +10,7 @@
 #include "harness/document/table_reader.h"
 #include "models/broker/config.h"
 #include "models/broker/controller/topic_creation.h"
+#include "models/connect/data/config_definition.h"
 #include "scenarios/common/container_environment.h"
 #include "sim/base/format.h"
 #include "sim/base/properties_text.h"
@@ -80,12 +81,10 @@ void rehearse_transactions(const KafkaPlan& plan, const kafka::BrokerConfig& con
 
 /// A worker makes its three topics before it does anything else.
 void rehearse_worker(const KafkaPlan& plan, const Value& connect, Problems& problems) {
-  const auto properties = read_properties(plan.cluster.connect_properties);
   for (const auto* store : {"config", "offset", "status"}) {
     const auto setting = format("{}.storage.replication.factor", store);
-    const auto* entry = properties.find(setting);
     const auto replicas =
-        entry == nullptr ? std::nullopt : number_value<std::int16_t>(entry->value);
+        number_value<std::int16_t>(connect::setting_in(plan.worker_settings, setting));
     if (!replicas || *replicas <= plan.cluster.brokers) continue;
     fail_setting(connect, Container::worker, setting, "properties",
                  format("connect.properties: {}: {}", setting,

@@ -8,12 +8,14 @@
 namespace logquake::scenario {
 
 // Sinks subscribe to the applications' topics by pattern, and stores get their settings last.
-std::shared_ptr<const Pipeline> read_pipeline(const KafkaPlan& plan, const DatabaseTrial& databases,
+std::shared_ptr<const Pipeline> read_pipeline(const KafkaPlan& plan,
+                                              const PlannedConnectors& connectors,
+                                              const DatabaseTrial& databases,
                                               std::span<const std::unique_ptr<Part>> parts) {
   auto pipeline = std::make_shared<Pipeline>();
   describe_workloads(plan, *pipeline);
   for (const auto& part : parts) part->describe(*pipeline);
-  describe_connectors(plan, databases, *pipeline);
+  describe_connectors(plan, connectors, databases, *pipeline);
   describe_databases(plan, *pipeline);
   describe_postgres(plan, databases, *pipeline);
   describe_topics(plan, *pipeline);

@@ -5,10 +5,13 @@
 #include <span>
 
 #include "scenarios/common/system.h"
+#include "scenarios/connect/plan/planned_connectors.h"
 
 namespace logquake::scenario {
 
-std::shared_ptr<const Pipeline> read_pipeline(const KafkaPlan& plan, const DatabaseTrial& databases,
+std::shared_ptr<const Pipeline> read_pipeline(const KafkaPlan& plan,
+                                              const PlannedConnectors& connectors,
+                                              const DatabaseTrial& databases,
                                               std::span<const std::unique_ptr<Part>> parts = {});
 
 }  // namespace logquake::scenario

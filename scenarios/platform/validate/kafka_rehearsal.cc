@@ -26,26 +26,14 @@ bool lacks_a_text(const Value& value) {
                      [&](const auto& entry) { return lacks(entry.value); });
 }
 
-std::vector<PlacedConnector> declared_connectors(const Value& document) {
-  std::vector<PlacedConnector> connectors;
-  std::size_t at = 0;
-  for (const auto& table : tables_at(document, "connector")) {
-    const auto* json = table.find("json");
-    const auto path = format("connector.{}.json", at++);
-    if (json == nullptr || !json->is(Value::Kind::text)) continue;
-    auto connector = read_connector(placed(*json), text_at(table, "name"), path);
-    if (connector.config.contains("connector.class")) connectors.push_back(std::move(connector));
-  }
-  return connectors;
-}
-
 }  // namespace
 
-void rehearse(const KafkaPlan& plan, const Value& document, DatabaseTrial& databases,
-              Problems& problems, const Pipeline* pipeline) {
+void rehearse(const KafkaPlan& plan, const PlannedConnectors& planned, const Value& document,
+              DatabaseTrial& databases, Problems& problems, const Pipeline* pipeline) {
   if (lacks_a_text(document)) return;
-  auto connectors = declared_connectors(document);
-  for (auto& each : connectors) each.locate(plan.cluster);
+  auto connectors = planned.declared;
+  std::erase_if(connectors,
+                [](const auto& each) { return !each.config.contains("connector.class"); });
   // Streams applications, services and programs write topics too.
   std::set<std::string> written;
   for (const auto& link : pipeline == nullptr ? std::span<const Link>() : pipeline->links) {

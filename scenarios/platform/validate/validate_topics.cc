@@ -24,10 +24,10 @@ void check_keys(const Validation& validation, const Value& workload, const std::
   const auto* keys = workload.find("keys");
   if (keys == nullptr || *keys != Value::of_integer(0) || workload.find("values") != nullptr)
     return;
-  for (const auto& topic : tables_at(validation.document, "topic")) {
-    const auto policy = read_properties(text_at(topic, "properties")).values()["cleanup.policy"];
-    if (text_at(topic, "name") == text_at(workload, "topic") &&
-        policy.find("compact") != std::string::npos)
+  for (const auto& topic : validation.plan.operations.topics) {
+    const auto policy = topic.configs.find("cleanup.policy");
+    if (topic.name == text_at(workload, "topic") && policy != topic.configs.end() &&
+        policy->second.find("compact") != std::string::npos)
       validation.problems.notice(
           keys->place,
           path + ".keys: a topic with cleanup.policy=compact rejects records without a key");

@@ -39,12 +39,13 @@ bool may_create_declared_topic(const KafkaPlan& plan) {
 }  // namespace
 
 KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan,
+                       const PlannedConnectors& connectors,
                        const std::shared_ptr<const Pipeline>& pipeline,
                        const std::vector<StoreWorldFactory>& stores)
     : plan_(plan),
       cluster_(simulation, plan),
       stores_(simulation, plan, stores),
-      connect_(simulation, plan, cluster_),
+      connect_(simulation, plan, connectors, cluster_),
       ledger_(ledger::Ledger::open(simulation, plan, pipeline)),
       application_troubles_(listening(simulation, std::make_shared<ledger::ApplicationTroubles>())),
       client_states_(

@@ -27,7 +27,7 @@ class ClientStates;
 class KafkaWorld : public CompositeWorld, public HasReaders {
  public:
   KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan,
-             const std::shared_ptr<const Pipeline>& pipeline,
+             const PlannedConnectors& connectors, const std::shared_ptr<const Pipeline>& pipeline,
              const std::vector<StoreWorldFactory>& stores);
   /// Released form: with the stores of the kit "kafka", and a pipeline read from the plan.
   KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan);
@@ -52,6 +52,9 @@ class KafkaWorld : public CompositeWorld, public HasReaders {
   Sight sight() const override;
 
  private:
+  KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan,
+             const PlannedConnectors& connectors);
+
   /// Whether everything that the workloads need exists.
   bool is_complete() const;
   /// Whether a connector has an error of which it is not known yet if it lasts.

@@ -28,9 +28,10 @@ bool waits_behind(const std::string& partition, const Pending& waiting) {
 
 std::unique_ptr<World> servers_world(sim::Simulation& simulation, const SharedSetup& setup) {
   if (const auto* runtime = server_runtime_of(setup)) return runtime->build_servers(simulation);
+  const auto& connectors = connectors_in(setup);
   return std::make_unique<KafkaWorld>(
-      simulation, setup.plan,
-      setup.pipeline ? setup.pipeline : read_pipeline(setup.plan, DatabaseTrial()),
+      simulation, setup.plan, connectors,
+      setup.pipeline ? setup.pipeline : read_pipeline(setup.plan, connectors, DatabaseTrial()),
       setup.store_worlds);
 }
 

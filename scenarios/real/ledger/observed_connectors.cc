@@ -33,10 +33,14 @@ std::set<ledger::RecordNumber> distinct_sends(const ledger::RecordFates& fates) 
 }  // namespace
 
 ObservedConnectors::ObservedConnectors(sim::Simulation& simulation, const KafkaPlan& plan,
-                                       ledger::Ledger& ledger, const ObservedBrokers& brokers)
-    : simulation_(simulation), plan_(plan), ledger_(ledger), brokers_(brokers) {
-  for (const auto& body : plan.operations.connectors) {
-    const auto placed = posted_connector(body, plan.cluster);
+                                       const PlannedConnectors& connectors, ledger::Ledger& ledger,
+                                       const ObservedBrokers& brokers)
+    : simulation_(simulation),
+      plan_(plan),
+      planned_(connectors),
+      ledger_(ledger),
+      brokers_(brokers) {
+  for (const auto& placed : connectors.declared) {
     if (!uses_known_tables(placed, plan.cluster)) continue;
     auto& connector = ledger.connectors().add_observed(placed);
     if (!placed.is_source()) {
@@ -148,8 +152,8 @@ void ObservedConnectors::declare_gaps(std::vector<report::Flow>& flows) const {
     if (flow.kind == "capture" && !flow.not_checked.empty() && std::ranges::any_of(flows, spans_it))
       flow.kind = "outside";
   }
-  for (const auto& body : plan_.operations.connectors) {
-    const auto name = posted_connector(body).name;
+  for (const auto& connector : planned_.declared) {
+    const auto& name = connector.name;
     if (is_followed(name)) continue;
     flows.push_back({.kind = plan_.leads_to.empty() ? "sink" : "outside",
                      .from = "connector " + name,

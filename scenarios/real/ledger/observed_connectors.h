@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/connect/plan/planned_connectors.h"
 #include "scenarios/platform/ledger/ledger.h"
 #include "scenarios/real/ledger/commit_positions.h"
 #include "scenarios/real/ledger/observed_brokers.h"
@@ -16,7 +17,8 @@ namespace logquake::scenario::real {
 /// Borrows all that it is given.
 class ObservedConnectors {
  public:
-  ObservedConnectors(sim::Simulation& simulation, const KafkaPlan& plan, ledger::Ledger& ledger,
+  ObservedConnectors(sim::Simulation& simulation, const KafkaPlan& plan,
+                     const PlannedConnectors& connectors, ledger::Ledger& ledger,
                      const ObservedBrokers& brokers);
 
   /// After `brokers` has taken the event.
@@ -50,6 +52,7 @@ class ObservedConnectors {
 
   sim::Simulation& simulation_;
   const KafkaPlan& plan_;
+  const PlannedConnectors& planned_;
   ledger::Ledger& ledger_;
   const ObservedBrokers& brokers_;
   std::vector<ledger::Connector*> sources_;

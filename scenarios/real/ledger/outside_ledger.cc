@@ -47,13 +47,14 @@ class ReadBackChecker : public Checker {
 }  // namespace
 
 OutsideLedger::OutsideLedger(sim::Simulation& simulation, const KafkaPlan& plan,
+                             const PlannedConnectors& connectors,
                              const std::shared_ptr<const Pipeline>& pipeline,
                              const ClusterState& cluster, const FinalState& end)
     : plan_(plan),
       pipeline_(*pipeline),
       brokers_(cluster, end),
       ledger_(simulation, plan, pipeline, &brokers_),
-      connectors_(simulation, plan, ledger_, brokers_) {
+      connectors_(simulation, plan, connectors, ledger_, brokers_) {
   brokers_.attach(ledger_.readers());
 }
 

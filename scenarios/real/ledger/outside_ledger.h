@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "harness/scenario/checker.h"
+#include "scenarios/connect/plan/planned_connectors.h"
 #include "scenarios/platform/ledger/ledger.h"
 #include "scenarios/real/ledger/observed_brokers.h"
 #include "scenarios/real/ledger/observed_connectors.h"
@@ -18,6 +19,7 @@ namespace logquake::scenario::real {
 class OutsideLedger {
  public:
   OutsideLedger(sim::Simulation& simulation, const KafkaPlan& plan,
+                const PlannedConnectors& connectors,
                 const std::shared_ptr<const Pipeline>& pipeline, const ClusterState& cluster,
                 const FinalState& end);
 

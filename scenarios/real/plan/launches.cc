@@ -193,9 +193,9 @@ std::vector<ProgramPlan> worker_programs(const RealPlan& real, const KafkaPlan& 
 std::string with_cluster_addresses(const std::string& connector, const ClusterSettings& cluster) {
   auto request = connect::json_or_null(connector);
   const auto* given = request.find("config");
-  if (given == nullptr) return connector;
+  if (given == nullptr || given->object() == nullptr) return connector;
   auto config = *given;
-  for (const auto& [name, value] : posted_connector(connector).config) {
+  for (const auto& [name, value] : *given->object()) {
     if (name.ends_with("bootstrap.servers"))
       config.set(name, addresses_text(Cluster(cluster).bootstrap_servers()));
   }

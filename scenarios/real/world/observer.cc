@@ -24,12 +24,17 @@ constexpr Duration observer_patience = 2s;
 
 class Observer {
  public:
-  Observer(sim::Node& node, RealPlan real, const KafkaPlan& plan, std::set<std::string> internal,
+  Observer(sim::Node& node, RealPlan real, const KafkaPlan& plan,
+           const PlannedConnectors& connectors, std::set<std::string> internal,
            std::shared_ptr<Observations> seen)
       : node_(node),
         real_(std::move(real)),
         cluster_(plan.cluster),
         operations_(plan.operations),
+        connectors_(connectors),
+        worker_group_(plan.worker_settings.contains("group.id")
+                          ? plan.worker_settings.at("group.id")
+                          : "connect-cluster"),
         internal_(std::move(internal)),
         seen_(std::move(seen)) {
     operations_.admin["client.id"] = "observer";
@@ -134,8 +139,7 @@ class Observer {
           end.trouble = format("{}-{}: {}", topic.name, partition.partition_index, trouble);
       }
     }
-    for (const auto& body : operations_.connectors) {
-      const auto connector = posted_connector(body);
+    for (const auto& connector : connectors_.declared) {
       if (connector.value("topics").empty() && connector.value("topics.regex").empty()) continue;
       const auto own = connector.value("consumer.override.group.id");
       const auto id = own.empty() ? "connect-" + connector.name : own;
@@ -234,8 +238,8 @@ class Observer {
   }
 
   void find_connect_leader() {
-    const auto id = read_properties(cluster_.worker_settings().properties).values()["group.id"];
-    const auto group = kafka::Admin::create(node_, operations_.admin)->describe_group(id);
+    const auto group =
+        kafka::Admin::create(node_, operations_.admin)->describe_group(worker_group_);
     if (!group || group->group_state != "Stable" || group->members.empty()) return;
     // Connect's assignment begins with a version, an error, the leader's member id and its URL.
     const auto assignment = logquake::text_of(group->members.front().member_assignment);
@@ -249,6 +253,8 @@ class Observer {
   RealPlan real_;
   Cluster cluster_;
   OperatorPlan operations_;
+  const PlannedConnectors& connectors_;
+  std::string worker_group_;
   std::set<std::string> internal_;
   std::shared_ptr<Observations> seen_;
   std::map<kafka::BrokerId, kafka::Channel> readers_;
@@ -259,9 +265,10 @@ class Observer {
 }  // namespace
 
 sim::Program observer(const RealPlan& real, const KafkaPlan& plan,
-                      std::set<std::string> internal_topics, std::shared_ptr<Observations> seen) {
-  return [&real, &plan, internal = std::move(internal_topics), seen = std::move(seen)](
-             sim::Node& node) { Observer(node, real, plan, internal, seen).run(); };
+                      const PlannedConnectors& connectors, std::set<std::string> internal_topics,
+                      std::shared_ptr<Observations> seen) {
+  return [&real, &plan, &connectors, internal = std::move(internal_topics), seen = std::move(seen)](
+             sim::Node& node) { Observer(node, real, plan, connectors, internal, seen).run(); };
 }
 
 }  // namespace logquake::scenario::real

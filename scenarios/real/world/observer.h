@@ -9,6 +9,7 @@
 #include <string>
 #include <string_view>
 
+#include "scenarios/connect/plan/planned_connectors.h"
 #include "scenarios/real/plan/real_plan.h"
 #include "scenarios/real/views/cluster_state.h"
 #include "scenarios/real/views/final_state.h"
@@ -39,6 +40,7 @@ struct Observations {
 
 /// `internal_topics` are not read back.
 sim::Program observer(const RealPlan& real, const KafkaPlan& plan,
-                      std::set<std::string> internal_topics, std::shared_ptr<Observations> seen);
+                      const PlannedConnectors& connectors, std::set<std::string> internal_topics,
+                      std::shared_ptr<Observations> seen);
 
 }  // namespace logquake::scenario::real

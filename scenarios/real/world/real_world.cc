@@ -41,11 +41,12 @@ class RealWorld : public CompositeWorld {
             const std::vector<ProgramPlan>& programs, const std::set<std::string>& skipped_checkers)
       : simulation_(simulation),
         plan_(setup.plan),
+        connectors_(connectors_in(setup)),
         pipeline_(*setup.pipeline),
         skipped_checkers_(skipped_checkers),
         seen_(std::make_shared<Observations>(real.has_real_brokers)),
-        ledger_(std::make_shared<OutsideLedger>(simulation, plan_, setup.pipeline, seen_->cluster,
-                                                seen_->end)),
+        ledger_(std::make_shared<OutsideLedger>(simulation, plan_, connectors_, setup.pipeline,
+                                                seen_->cluster, seen_->end)),
         stores_(simulation, plan_, setup.store_worlds),
         view_(sim::SharedView<ClusterView>().fed_by(simulation.trace())),
         troubles_(sim::SharedView<ClientTroubles>().fed_by(simulation.trace())),
@@ -73,7 +74,7 @@ class RealWorld : public CompositeWorld {
                                           prepared.fenced_servers});
     seen_->may_read_back = [this] { return healed_at_ && load_done(); };
     simulation.add_node(std::string(observer_node),
-                        observer(real, plan_, pipeline_.internal_topics, seen_));
+                        observer(real, plan_, connectors_, pipeline_.internal_topics, seen_));
     add_operator(real);
   }
 
@@ -201,8 +202,7 @@ class RealWorld : public CompositeWorld {
   std::vector<report::LinkStatus> links() const override {
     if (!failure().empty()) return {};
     auto all = client_states_->links();
-    for (const auto& body : plan_.operations.connectors) {
-      const auto connector = posted_connector(body, plan_.cluster);
+    for (const auto& connector : connectors_.declared) {
       const auto seen = seen_->connectors.find(connector.name);
       if (seen == seen_->connectors.end()) continue;
       auto& link = all.emplace_back(
@@ -363,6 +363,7 @@ class RealWorld : public CompositeWorld {
 
   sim::Simulation& simulation_;
   const KafkaPlan& plan_;
+  const PlannedConnectors& connectors_;
   const Pipeline& pipeline_;
   const std::set<std::string>& skipped_checkers_;
   std::shared_ptr<Observations> seen_;

@@ -1,0 +1,32 @@
+#include "scenarios/connect/plan/planned_connectors.h"
+
+#include "scenarios/common/system.h"
+
+namespace logquake::scenario {
+
+PlannedConnectors PlannedConnectors::parse(const KafkaPlan& plan) {
+  PlannedConnectors connectors;
+  connectors.update(plan);
+  return connectors;
+}
+
+void PlannedConnectors::update(const KafkaPlan& plan) {
+  const auto complete = [&plan](std::vector<PlacedConnector>& parsed,
+                                const std::vector<std::string>& bodies) {
+    while (parsed.size() < bodies.size()) parsed.push_back(posted_connector(bodies[parsed.size()]));
+    for (auto& each : parsed) each.locate(plan.cluster);
+  };
+  complete(declared, plan.operations.connectors);
+  complete(typed, plan.typed_connectors);
+}
+
+const PlannedConnectors& connectors_in(const SharedSetup& setup) {
+  for (const auto& part : setup.parts) {
+    if (const auto* owner = dynamic_cast<const HasConnectors*>(part.get()))
+      return owner->connectors();
+  }
+  static const PlannedConnectors none;
+  return none;
+}
+
+}  // namespace logquake::scenario
