@@ -201,8 +201,8 @@ constexpr auto layers = std::to_array<Layer>({
     // Inside each system, `stages` applies as well.
     {"scenarios/config", "harness/document models/* sim/base"},
     {"scenarios/gossip", "models/gossip/* ENGINE"},
-    {"scenarios/zookeeper", "models/zookeeper/* ENGINE"},
     {"scenarios/common", "scenarios/config models/* ENGINE"},
+    {"scenarios/zookeeper", "scenarios/common models/zookeeper/* ENGINE"},
     {"scenarios/database", "scenarios/common models/* ENGINE"},
     {"scenarios/kafka", "scenarios/zookeeper scenarios/config scenarios/common models/* ENGINE"},
     {"scenarios/connect", "scenarios/kafka scenarios/database scenarios/common models/* ENGINE"},

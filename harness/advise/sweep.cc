@@ -62,7 +62,20 @@ Result<Scenario> Sweep::changed(const Batch& batch) const {
   // A backoff of 0 can turn a stuck link into a busy loop.
   Sets sets{format("max-events={}", 10 * witness_.run->run.events + 100'000)};
   for (const auto& each : batch) sets.push_back(each.set);
-  return variant_of(witness_.scenario, witness_.scenario.document, sets);
+  auto variant = variant_of(witness_.scenario, witness_.scenario.document, sets);
+  if (!variant) return variant;
+
+  // Some checkers run only under settings that they know. Without its checker a harm is not gone,
+  // but unseen. The ledger counts the other kinds by itself.
+  for (const auto& checker : witness_.scenario.checkers) {
+    const bool may_report_it = target_.kind == "imprecision" || checker.name == target_.cause;
+    const auto count_in = [&checker](const Scenario& scenario) {
+      return std::ranges::count(scenario.checkers, checker.name, &CheckerFactory::name);
+    };
+    if (may_report_it && count_in(*variant) < count_in(witness_.scenario))
+      return Error{ErrorCode::invalid_argument, "the change turns off the checker " + checker.name};
+  }
+  return variant;
 }
 
 void Sweep::split_first() {

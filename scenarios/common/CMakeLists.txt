@@ -18,6 +18,7 @@ logquake_library(scenario_common
     settings_text.cc
     spelling.cc
     typed_setting.cc
+    zookeeper_settings.cc
   PUBLIC logquake::engine logquake::cluster logquake::config)
 
 logquake_test(systems

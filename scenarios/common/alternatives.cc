@@ -59,6 +59,7 @@ std::string toml_value(const TypedSetting& setting, const std::string& value) {
 // times max.poll.records with ten times max.poll.interval.ms.
 std::string batch_of(const TypedSetting& setting, const std::string& value) {
   if (setting.type == TypedSetting::Type::choice) return "choices";
+  if (setting.type == TypedSetting::Type::text) return {};
   const bool is_more = whole_number_value(value) > whole_number_value(setting.effective());
   return format("{} {}", is_more ? "higher" : "lower", setting.is_time() ? "times" : "counts");
 }
@@ -79,6 +80,26 @@ std::vector<std::string> unique_ids(const Pipeline& pipeline, const TypedSetting
   if (users < 2) return {};
   const auto number = whole_number_value(setting.effective(), 0, UINT32_MAX);
   return {number ? std::to_string(*number + 1) : setting.effective() + "_2"};
+}
+
+bool is_time_zone(const TypedSetting& setting) {
+  constexpr auto names = std::to_array<std::string_view>({"db.timezone", "default_time_zone"});
+  return contains(names, setting.name);
+}
+
+/// A time zone is free text. What matters is that both ends agree, so its alternatives are its default and the other zones of the pipeline.
+std::vector<std::string> other_time_zones(const Pipeline& pipeline, const TypedSetting& setting) {
+  std::vector<std::string> zones{setting.usual};
+  const auto add = [&zones](const ComponentSettings& component) {
+    for (const auto& each : component.settings) {
+      if (is_time_zone(each) && !each.value.empty() && !contains(zones, each.value))
+        zones.push_back(each.value);
+    }
+  };
+  for (const auto& link : pipeline.links) std::ranges::for_each(link.components, add);
+  for (const auto& [host, component] : pipeline.hosts) add(component);
+  std::erase(zones, setting.effective());
+  return zones;
 }
 
 class AlternativeList {
@@ -111,7 +132,10 @@ class AlternativeList {
       const bool is_written = written != levels.rend();
       const auto ids = unique_ids(pipeline_, setting);
       const auto rank = ids.empty() ? rank_of(setting, is_written, decisive) : Rank::decisive;
-      for (const auto& value : ids.empty() ? alternatives_of(setting) : ids) {
+      const auto values = is_time_zone(setting) ? other_time_zones(pipeline_, setting)
+                          : ids.empty()         ? alternatives_of(setting)
+                                                : ids;
+      for (const auto& value : values) {
         auto made = alternative(is_written ? *written : levels.back(), component, setting, value);
         if (rank == Rank::other) made.batch = batch_of(setting, value);
         all_.push_back({rank, components_.size(), std::move(made)});

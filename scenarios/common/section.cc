@@ -47,6 +47,7 @@ config::Settings settings_in(const PlacedText& text, const Section& section) {
 }
 
 std::string owner_of(const Section& section, std::string_view name) {
+  if (section.text_key == "zoo_cfg") return "ZooKeeper servers";
   if (name == "cluster") return "all brokers";
   if (name == "connect") return "Connect workers";
   if (name == "connector") return "connector " + section.settings.value("name");

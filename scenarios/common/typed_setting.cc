@@ -40,6 +40,13 @@ constexpr auto safe_values = std::to_array<std::pair<std::string_view, std::stri
      {"insert.mode", "upsert"},
      {"sync_binlog", "1"},
      {"innodb_flush_log_at_trx_commit", "1"},
+     {"forceSync", "yes"},
+     {"readonlymode.enabled", "false"},
+     {"confirms", "true"},
+     {"persistent", "true"},
+     {"mandatory", "true"},
+     {"durable", "true"},
+     {"overflow", "reject-publish"},
      {"fsync", "on"},
      {"synchronous_commit", "on"}});
 
@@ -57,7 +64,8 @@ std::vector<std::int64_t> other_numbers(const TypedSetting& setting) {
     numbers = {now * 10, std::max<std::int64_t>(now / 10, 1)};
   }
   // Keeping less data hides a harm at best.
-  if (mentions(setting.name, {"retention", "expir", "keep_size"}))
+  if (mentions(setting.name,
+               {"retention", "expir", "keep_size", "message_ttl", "max_length", "delivery_limit"}))
     std::erase_if(numbers, [now](auto each) { return now <= 0 || each < now; });
   for (auto& each : numbers) each = std::clamp(each, setting.least, setting.most);
   if (const auto usual = whole_number_value(setting.usual)) numbers.insert(numbers.begin(), *usual);

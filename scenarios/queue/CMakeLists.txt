@@ -4,6 +4,7 @@ logquake_library(queue_system
     checkers/deliveries_are_orderly.cc
     checkers/queue_against_log.cc
     ledger/queue_flows.cc
+    plan/queue_settings.cc
     queue_subsystem.cc
     system.cc
     workloads/queue_clients.cc

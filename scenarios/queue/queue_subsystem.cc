@@ -5,6 +5,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -13,6 +14,7 @@
 #include "harness/scenario/attack.h"
 #include "models/queue/facts.h"
 #include "scenarios/queue/checkers/checkers.h"
+#include "scenarios/queue/plan/queue_settings.h"
 #include "scenarios/queue/world/queue_world.h"
 #include "sim/base/format.h"
 #include "sim/base/suggestion.h"
@@ -56,7 +58,7 @@ class QueuePart : public Part {
   bool add_workload(const std::string& type, TableReader& parameters) override {
     if (type != "publish" && type != "receive") return false;
     if (plan_.cluster.nodes.empty()) parameters.fail("type", "this workload needs a [[queue]]");
-    QueueClient client{plan_.cluster.nodes};
+    QueueClient client{.nodes = plan_.cluster.nodes, .table = parameters.path()};
     if (const auto node = parameters.choice("node", client.nodes, ""); !node.empty())
       client.nodes = {node};
     client.heartbeat = parameters.duration("heartbeat", client.heartbeat, 1s);
@@ -109,26 +111,39 @@ class QueuePart : public Part {
   void describe(Pipeline& pipeline) const override {
     using Kind = StoreId::Kind;
     const auto& definitions = plan_.cluster.definitions;
+    if (plan_.cluster.nodes.empty()) return;
+    // The members of one workload share a table, whose settings are tried once.
+    std::set<std::string> described;
+    const auto components = [&described](const std::string& table, const auto& part) {
+      std::vector<ComponentSettings> all;
+      if (described.insert(table).second) all.push_back({{{table, ""}}, rabbit_settings(part)});
+      return all;
+    };
+    pipeline.hosts.emplace("rabbitmq", components("rabbitmq", plan_.cluster).front());
     for (const auto& [name, queue] : definitions.queues)
-      pipeline.stores[{Kind::queue, name}] = {.host = "rabbitmq", .is_declared = true};
+      pipeline.stores[{Kind::queue, name}] = {
+          .host = "rabbitmq",
+          .is_declared = true,
+          .components = components(queue_tables_.at(name), queue.spec)};
     for (const auto& load : plan_.publishers) {
       const auto& exchange = load.message.exchange;
       const auto store = exchange.empty() ? StoreId{Kind::queue, load.message.routing_key}
                                           : StoreId{Kind::exchange, exchange};
-      pipeline.add({.kind = Link::Kind::producer,
-                    .title = "publishers to " + store.name,
-                    .writes = {{store, exchange.empty() ? "the default exchange" : store.title(),
-                                "queues"}}});
+      pipeline.add(
+          {.kind = Link::Kind::producer,
+           .title = "publishers to " + store.name,
+           .writes = {{store, exchange.empty() ? "the default exchange" : store.title(), "queues"}},
+           .components = components(load.client.table, load)});
     }
     for (const auto& binding : definitions.bindings)
       pipeline.add({.title = "bindings of " + binding.exchange,
                     .reads = {{{Kind::exchange, binding.exchange}}},
                     .writes = {{{Kind::queue, binding.queue}}}});
     for (const auto& load : plan_.receivers)
-      pipeline.add(
-          {.kind = Link::Kind::consumer,
-           .title = "consumer of " + load.queue,
-           .reads = {{{Kind::queue, load.queue}, "queue " + load.queue, "its consumers"}}});
+      pipeline.add({.kind = Link::Kind::consumer,
+                    .title = "consumer of " + load.queue,
+                    .reads = {{{Kind::queue, load.queue}, "queue " + load.queue, "its consumers"}},
+                    .components = components(load.client.table, load)});
   }
 
   std::unique_ptr<World> build(Platform& platform) const override {
@@ -166,6 +181,7 @@ class QueuePart : public Part {
 
   void read_queue(TableReader& table) {
     queue::QueueSpec spec{table.required_text("name")};
+    queue_tables_[spec.name] = table.path();
     spec.is_quorum = table.choice("type", {"classic", "quorum"}, "classic") == "quorum";
     spec.is_durable = table.boolean("durable", true);
     spec.message_ttl = table.optional_duration("message_ttl");
@@ -224,6 +240,7 @@ class QueuePart : public Part {
   }
 
   QueuePlan plan_;
+  std::map<std::string, std::string> queue_tables_;  // by name: "queue.0"
 };
 
 }  // namespace

@@ -47,7 +47,7 @@ logquake_embed(logquake_zookeeper_scenarios views.toml zookeeper_views_toml)
 add_library(logquake::zookeeper_scenarios ALIAS logquake_zookeeper_scenarios)
 set_target_properties(logquake_zookeeper_scenarios PROPERTIES EXPORT_NAME zookeeper_scenarios)
 logquake_public_headers(logquake_zookeeper_scenarios)
-target_link_libraries(logquake_zookeeper_scenarios PUBLIC logquake::engine logquake::quorum PRIVATE logquake::warnings)
+target_link_libraries(logquake_zookeeper_scenarios PUBLIC logquake::engine logquake::quorum PRIVATE logquake::scenario_common logquake::warnings)
 
 logquake_test(zookeeper_scenarios
   SOURCES

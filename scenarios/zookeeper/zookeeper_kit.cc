@@ -7,8 +7,11 @@
 #include "models/zookeeper/message_title.h"
 #include "models/zookeeper/probes.h"
 #include "models/zookeeper/zab/zab_defects.h"
+#include "scenarios/common/alternatives.h"
+#include "scenarios/common/zookeeper_settings.h"
 #include "scenarios/zookeeper/excuses.h"
 #include "scenarios/zookeeper/fact_kinds.h"
+#include "scenarios/zookeeper/plan/ensemble_reader.h"
 #include "scenarios/zookeeper/zookeeper_setup.h"
 
 namespace logquake::scenario {
@@ -17,7 +20,7 @@ extern const std::string_view zookeeper_views_toml;  // views.toml
 
 namespace {
 
-class ZookeeperKit : public Kit {
+class ZookeeperKit : public Kit, public TunableKit {
  public:
   std::string_view name() const override { return "zookeeper"; }
   std::string_view about() const override {
@@ -61,6 +64,22 @@ class ZookeeperKit : public Kit {
     return title ? std::move(*title) : sim::title_by_fields(message);
   }
   std::string views() const override { return std::string(zookeeper_views_toml); }
+
+  std::vector<Alternative> alternatives(const Value& document,
+                                        const Symptom& symptom) const override {
+    Problems ignored("");
+    TableReader root(document, "", ignored);
+    Pipeline pipeline;
+    pipeline.add({.title = "ensemble",
+                  .components = {
+                      {{{"zookeeper", "zoo_cfg"}}, typed_zoo_cfg(read_ensemble(root).settings)}}});
+    return alternatives_for(document, pipeline, symptom);
+  }
+  // ZooKeeper has no graceful shutdown.
+  std::string stop_action(const Value& /*document*/, const std::string& /*group*/,
+                          const std::string& /*node*/) const override {
+    return {};
+  }
 };
 
 }  // namespace

@@ -56,6 +56,7 @@ std::vector<TypedSetting> mariadb_settings(const std::string& my_cnf) {
        choice_setting("transaction_isolation", "REPEATABLE-READ",
                       {"REPEATABLE-READ", "READ-COMMITTED"}),
        choice_setting("rpl_semi_sync_master_wait_point", "AFTER_COMMIT", {"AFTER_SYNC"}),
+       {"default_time_zone", TypedSetting::Type::text, "SYSTEM"},
        flag("log_slave_updates"),
        flag("rpl_semi_sync_master_enabled"),
        flag("rpl_semi_sync_slave_enabled")},

@@ -4,6 +4,7 @@
 
 #include "models/broker/config_table.h"
 #include "models/client/config_table.h"
+#include "scenarios/common/zookeeper_settings.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/plan/client_profile.h"
 #include "scenarios/kafka/plan/planned_brokers.h"
@@ -126,6 +127,9 @@ void describe_topics(const KafkaPlan& plan, Pipeline& pipeline) {
       {"cluster",
        {{{"cluster", "properties"}},
         with_values(typed_settings(kafka::broker_settings()), plan.broker_settings)}});
+  if (const auto servers = zookeeper::parse_zoo_cfg(plan.cluster.zoo_cfg);
+      servers && !plan.cluster.release.features.kraft)
+    pipeline.hosts.insert({"cluster", {{{"cluster", "zoo_cfg"}}, typed_zoo_cfg(*servers)}});
   const auto brokers = brokers_of(plan);
   const auto of_brokers = [&plan](const std::string& name, const auto& value,
                                   const char* prefix = "") {

@@ -15,6 +15,7 @@ namespace logquake::scenario {
 struct QueueClient {
   std::vector<std::string> nodes{};  // tried in turn
   Duration heartbeat = 60s;
+  std::string table{};  // in the scenario: "workload.0"
 };
 
 struct PublishWorkload {
