@@ -87,8 +87,7 @@ def test_each_cause_has_a_case_and_a_near_miss():
     lines = [line for case in CASES.values() for line in case[2]]
     tested = {cause for cause in values_of("near miss of: ", lines)
               if cause in OUTAGE_CAUSES or f"({cause})" in "".join(lines)}
-    listed = re.sub(r"#.*", "", (HERE / "causes-without-near-miss.txt").read_text())
-    assert causes - tested == set(listed.split())
+    assert not causes - tested
 
 
 @pytest.mark.parametrize(("arguments", "code"), [([], 0), (["--forbid", "loss"], 2)])

@@ -5,6 +5,7 @@ logquake_library(scenario_common
     container_environment.cc
     database_users.cc
     disk_damage.cc
+    fault_spans.cc
     key_choices.cc
     link_history.cc
     nodes.cc

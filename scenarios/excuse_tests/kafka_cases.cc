@@ -50,6 +50,15 @@ fault = [{ at = "2s", power_loss = { nodes = ["zookeeper-1"] } },
          { at = "15s", restart = { node = "zookeeper-1" } }]
 )";
 
+const std::string wiped_broker = R"(
+length = "40s"
+faults.unrestricted = true
+cluster = { brokers = 1, properties = "offsets.topic.replication.factor=1" }
+topic = [{ name = "orders", properties = "flush.messages=1" }]
+workload = [{ type = "produce", topic = "orders", count = 20 }]
+fault = [{ at = "5s", wipe_disk.node = "broker-1" }, { at = "30s", restart.node = "broker-1" }]
+)";
+
 const std::string wiped_gossip = R"(
 length = "5s"
 settle = "200s"
@@ -105,7 +114,8 @@ std::vector<ExcuseCase> kafka_cases() {
          fact.acks = -1;
        })},
       {"kafka.unsynced-power-loss", {"kafka-unnoticed-restart"}, without<sim::NodeLostPower>()},
-      {"kafka.lost-segment",
+      {"kafka.lost-disk", {wiped_broker}, without<sim::NodeLostDisk>()},
+{"kafka.lost-segment",
        {"groups-swarm", 57009589, {"swarm.group.0.chance=0/1"}},
        without<sim::NodeLostPower>()},
       {"kafka.unclean-election",

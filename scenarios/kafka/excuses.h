@@ -24,13 +24,22 @@ inline constexpr Excuse unsynced_power_loss{
     .clause = "K-INV-1 (precondition: clean history under F3)",
     .allowed_by = "power loss before fsync",
     .when =
-        "a broker lost unsynced batches in a power or disk failure, and was elected leader before "
+        "a broker lost unsynced batches in a power failure, and was elected leader before "
         "it had fetched them again",
     .covers =
         "those batches and the records that reuse their offsets; results of services and Streams "
         "that depend on the same topic",
     .harms = {Harm::loss, Harm::duplicates, Harm::divergence, Harm::reordering, Harm::staleness,
               Harm::outage}};
+inline constexpr Excuse lost_broker_disk{
+    .name = "kafka.lost-disk",
+    .clause = "K-INV-1 (precondition: clean history under F3)",
+    .allowed_by = "a lost or damaged disk",
+    .when =
+        "a broker's disk was wiped, restored or corrupted, and the broker was elected leader "
+        "before it had fetched the missing batches again",
+    .covers = unsynced_power_loss.covers,
+    .harms = unsynced_power_loss.harms};
 inline constexpr Excuse lost_segment{
     .name = "kafka.lost-segment",
     .clause = "K-INV-1 (precondition: clean history under F3)",
@@ -326,6 +335,7 @@ inline constexpr Excuse hanging_transaction{
 
 inline constexpr std::array of_kafka{&acks_1,
                                      &unsynced_power_loss,
+                                     &lost_broker_disk,
                                      &lost_segment,
                                      &unclean_election,
                                      &missed_leader,
@@ -373,8 +383,6 @@ namespace logquake::scenario::causes {
 inline constexpr CauseEntry acks_0{"kafka.acks-0", "acks=0"};
 inline constexpr CauseEntry single_replica{"kafka.single-replica", "replication.factor=1"};
 inline constexpr CauseEntry one_in_sync{"kafka.one-in-sync", "min.insync.replicas=1"};
-inline constexpr CauseEntry missed_election{"kafka.missed-election",
-                                            "a leader that missed an election"};
 inline constexpr CauseEntry aborted_transaction{"kafka.aborted-transaction",
                                                 "an aborted transaction"};
 inline constexpr CauseEntry new_producer_epoch{"kafka.new-producer-epoch",

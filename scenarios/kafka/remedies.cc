@@ -62,12 +62,12 @@ class KafkaRemedies {
     if (is_internal ||
         is({excuses::no_offsets_topic, causes::begins_at_earliest, causes::lost_offsets,
             causes::single_offsets_replica}) ||
-        (symptom_.kind == "outage" &&
-         is({excuses::unsynced_power_loss, excuses::lost_segment, excuses::reused_epoch})))
+        (symptom_.kind == "outage" && is({excuses::unsynced_power_loss, excuses::lost_segment,
+                                          excuses::reused_epoch, excuses::lost_broker_disk})))
       replicate_internal_topics(next(), 3);
     if (is({causes::one_in_sync, causes::begins_at_earliest, causes::lost_offsets}) ||
-        (is_internal &&
-         is({excuses::unsynced_power_loss, excuses::lost_segment, excuses::reused_epoch})))
+        (is_internal && is({excuses::unsynced_power_loss, excuses::lost_segment,
+                            excuses::reused_epoch, excuses::lost_broker_disk})))
       require_two_replicas();
     if (is({excuses::unsynced_power_loss, excuses::lost_segment, excuses::reused_epoch}) &&
         !is_internal)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <deque>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -54,7 +55,8 @@ struct TableReads {
 /// Of a connector of which only the records and the committed offsets can be seen, as on real servers.
 struct OutsideView {
   const ReaderView* commits = nullptr;  // of a sink
-  bool may_have_restarted = false;
+  /// Of a sink: whether a fault can have made it write the record again.
+  std::function<bool(const RowRead&)> may_have_put_again{};
   /// Tables whose records do not name their changes, with the reason. Their reads only tell the last
   /// version of a row from older ones.
   std::map<std::string, std::string> inexact_tables{};

@@ -19,8 +19,8 @@ Outcome CopyCauses::at_sink(const RowRead& read) const {
 
 // Whether the sink was handed one of these records a second time.
 bool CopyCauses::was_put_again(const Capture::Trace& trace) const {
-  if (sink_.outside) return sink_.outside->may_have_restarted;
   return std::ranges::any_of(trace.reads, [this](const RowRead* read) {
+    if (sink_.outside) return sink_.outside->may_have_put_again(*read);
     if (read->record == no_record) return true;  // under acks=0 it is not known
     const auto retried = sink_.put_again.find(read->partition->name);
     return route_.fetches->has_fetched_again(*read->partition, read->record) ||

@@ -1,7 +1,11 @@
 #include "scenarios/database/ledger/divergence.h"
 
+#include <algorithm>
+
 #include "models/database/replication_facts.h"
+#include "scenarios/database/excuses.h"
 #include "sim/base/format.h"
+#include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::ledger {
 
@@ -13,10 +17,13 @@ void Divergence::on_fact(const sim::TraceEvent& event) {
     own().unlogged.insert(unlogged->commit.value());
   } else if (const auto* applied = event.as<database::GroupApplied>()) {
     if (applied->skipped) own().skipped.insert(applied->gtid);
-  } else if (event.as<database::GroupLogged>() != nullptr) {
-    own().has_logged = true;
+  } else if (const auto* logged = event.as<database::GroupLogged>()) {
+    own().last_logged = logged->gtid;
+  } else if (const auto* wiped = event.as<sim::NodeLostDisk>()) {
+    auto& edits = edits_[wiped->node];
+    edits.lost_ends.insert(edits.last_logged);
   } else if (const auto* steered = event.as<database::ReplicaSteered>()) {
-    const bool had_data = own().has_logged || !steered->position.empty();
+    const bool had_data = !own().last_logged.empty() || !steered->position.empty();
     if (steered->moved || (had_data && own().primary != steered->primary))
       own().positioned = event.id;
     own().primary = steered->primary;
@@ -37,12 +44,17 @@ Divergence::Table Divergence::rows_of(const std::string& table, const Server& pr
   for (const auto& [key, row] : original) {
     for (const auto& change : row.changes) {
       const auto* group = primary.group_of(change.commit);
+      const auto reaches = [&](const std::string& end) {
+        return !primary.is_logged_after(change.commit, end);
+      };
       if (edits_of(primary).unlogged.contains(change.commit)) {
         found.rows[key] = primary.name() + " has changes that are not in its binary log";
       } else if (group != nullptr && edits.skipped.contains(group->gtid)) {
         found.rows[key] = format("{} has skipped GTID {}", replica.name(), group->gtid);
       } else if (const auto* damage = primary.log_damage(change)) {
         found.rows[key] = damage->why;
+      } else if (group != nullptr && std::ranges::any_of(edits_of(primary).lost_ends, reaches)) {
+        found.rows[key] = primary.name() + " lost its disk, and used their GTIDs again";
       } else if (change.fact < edits.positioned) {
         found.rows[key] = earlier;
       }
@@ -57,6 +69,9 @@ Divergence::Table Divergence::rows_of(const std::string& table, const Server& pr
       if (edits.local.contains(change.commit))
         found.rows[key] = replica.name() + " was written to directly";
     }
+    if (const auto& lost = row.lost_commit;
+        lost && (lost->allowed_by.is(causes::lost_disk) || lost->allowed_by.is(causes::disk_fault)))
+      found.rows.emplace(key, lost->why);
     // A replica can get a transaction before the primary has completed its commit.
     if (has_lost_data &&
         row.changes.size() > (original.contains(key) ? original.at(key).changes.size() : 0))

@@ -27,7 +27,8 @@ class Divergence {
     std::set<std::int64_t> local;     // commits; 0 for DDL
     std::set<std::int64_t> unlogged;  // likewise
     std::set<std::string> skipped;    // GTIDs
-    bool has_logged = false;
+    std::string last_logged;          // GTID; empty if there is none
+    std::set<std::string> lost_ends;  // the last GTID of each log that went with a disk
   };
 
   const Edits& edits_of(const Server& server) const;

@@ -165,9 +165,6 @@ Outcome ReplicaFlows::why_different(const std::string& replica, bool is_behind,
             fact};
   }
   if (excuse && !diverged.empty()) return {Column::lost, causes::diverged_replica, diverged};
-  // Nothing shows which rows a disk has changed.
-  if (excuse && excuse->entry == &excuses::damaged_database_disk)
-    return {Column::lost, causes::diverged_replica, excuse->why};
   if (state.runs && lag_->behind(state.primary, state.position) > 0)
     return pending(replica + " has not applied them yet");
   return {Column::lost, causes::none,

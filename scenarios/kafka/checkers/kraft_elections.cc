@@ -79,7 +79,8 @@ void EligibleElections::on_fact(const sim::TraceEvent& event, const DiskDamage& 
       return;
     // acked-records-survive reports a loss that has no excuse.
     const auto* excuse = history_->excuse_since(leads->partition, event.id);
-    if (excuse != nullptr && excuse->entry == &excuses::unsynced_power_loss)
+    if (excuse != nullptr && (excuse->entry == &excuses::unsynced_power_loss ||
+                              excuse->entry == &excuses::lost_broker_disk))
       findings.violation(
           "K-INV-87",
           format("{}: broker {} is elected from the ISR or the ELR, although it lost the committed "

@@ -158,12 +158,13 @@ Outcome ModelledBrokers::why_lost(const PartitionRecords& records,
   if (excuse == nullptr) return lost(causes::none, "they are missing from the leader's log");
   if (records.replicas == 1) return lost(causes::single_replica, excuse->why);
   if (records.survives_power_loss && record.was_committed && record.in_sync > 1 &&
-      excuse->entry == &excuses::unsynced_power_loss)
+      (excuse->entry == &excuses::unsynced_power_loss ||
+       excuse->entry == &excuses::lost_broker_disk))
     return lost(causes::none, "an eligible leader replica lacked them: " + excuse->why);
   if (record.in_sync == 1) return lost(causes::one_in_sync, excuse->why);
-  return lost(excuse->entry == &excuses::missed_leader ? causes::missed_election
-                                                       : excuses::unsynced_power_loss,
-              excuse->why);
+  return lost(
+      excuse->entry == &excuses::lost_segment ? excuses::unsynced_power_loss : *excuse->entry,
+      excuse->why);
 }
 
 Outcome ModelledBrokers::why_unreadable(const PartitionRecords& /*records*/,

@@ -4,17 +4,25 @@
 
 namespace logquake::scenario::ledger {
 
-void PartitionOwners::assign(const Client& client, const std::string& member) {
+void PartitionOwners::assign(const Client& client, const std::string& member, sim::EventId listed) {
   // A restarted process is a new member, and its predecessor reads no more.
-  std::erase_if(members_, [&client](const auto& each) { return each.second == client; });
-  members_[member] = client;
+  std::erase_if(members_, [&client](const auto& each) { return each.second.client == client; });
+  members_[member] = {client, listed};
   revoked_.erase(client);
 }
 
 void PartitionOwners::revoke(const Client& client, const std::string& member) {
-  std::erase_if(members_,
-                [&](const auto& each) { return each.first == member || each.second == client; });
+  std::erase_if(members_, [&](const auto& each) {
+    return each.first == member || each.second.client == client;
+  });
   revoked_.insert(client);
+}
+
+std::optional<sim::EventId> PartitionOwners::shared_since() const {
+  if (members_.size() < 2) return std::nullopt;
+  std::multiset<sim::EventId> listed;
+  for (const auto& [member, owner] : members_) listed.insert(owner.listed);
+  return *std::next(listed.rbegin());
 }
 
 void PartitionOwners::fetch(sim::NodeId node, const std::string& client_id) {

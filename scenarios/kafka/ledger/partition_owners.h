@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -16,7 +17,8 @@ class PartitionOwners {
   /// A consumer: its machine and its client.id.
   using Client = std::pair<sim::NodeId, std::string>;
 
-  void assign(const Client& client, const std::string& member);
+  /// `listed` is the last event in which a coordinator had the member.
+  void assign(const Client& client, const std::string& member, sim::EventId listed);
   void revoke(const Client& client, const std::string& member);
   /// The coordinator has removed the member. It may go on as a zombie, which the rules allow.
   void evict(const std::string& member) { members_.erase(member); }
@@ -26,11 +28,18 @@ class PartitionOwners {
   void seek(const Client& client) { revoked_.erase(client); }
   void fetch(sim::NodeId node, const std::string& client_id);
 
-  bool is_shared() const { return members_.size() > 1; }
+  /// If several members hold it: a loss after this event can have made the coordinator forget all
+  /// of them but one.
+  std::optional<sim::EventId> shared_since() const;
   bool was_read_after_revocation() const { return was_read_after_revocation_; }
 
  private:
-  std::map<std::string, Client> members_;  // that hold it, and that the coordinator still has
+  struct Owner {
+    Client client;
+    sim::EventId listed;
+  };
+
+  std::map<std::string, Owner> members_;  // that hold it, and that the coordinator still has
   std::set<Client> revoked_;
   bool was_read_after_revocation_ = false;
 };

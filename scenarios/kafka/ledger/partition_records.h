@@ -121,8 +121,8 @@ class PartitionRecords {
   bool survives_power_loss = false;  // with eligible leader replicas, until a last-resort election
   bool has_reused_offsets = false;
   bool is_deleted = false;
-  /// Replicas compact separately, and of an earlier leader's log only the fetched part was observed.
-  bool has_unseen_compaction = false;
+  /// From this time on a leader may have lacked compacted records that the observed log still has.
+  Instant unseen_compaction_since = Instant::max();
   bool follows_deleted = false;  // an earlier topic had this name
 
  private:

@@ -49,7 +49,7 @@ inline void Readers::read_fact(const sim::TraceEvent& event) {
                      kafka::client::PartitionsRevoked, kafka::client::PollIntervalExceeded,
                      kafka::OffsetExpired, kafka::OffsetDeleted, kafka::RequestFailed,
                      sim::NodeResumed, kafka::GroupMemberRemoved, kafka::GroupMemberReplaced,
-                     kafka::ConsumerGroupUpdated, kafka::GroupsLoaded>();
+                     kafka::ConsumerGroupUpdated, kafka::GroupsLoaded, kafka::GroupStateChanged>();
   using Records = const PartitionRecords&;
   if (const auto* delivered = event.as<kafka::client::RecordDelivered>()) {
     if (delivered->group.empty()) return;
@@ -147,8 +147,14 @@ void Readers::read_eviction(const sim::TraceEvent& event) {
     std::set<std::string> members;
     for (const auto& share : updated->members) members.insert(share.member);
     for (auto* each : by_group_.at(updated->group)) {
+      for (const auto& member : members) each->note_member(member, event.id);
       each->set_members(members);
       each->note_epoch(*updated);
+    }
+  } else if (const auto* changed = event.as<kafka::GroupStateChanged>()) {
+    if (changed->to != "CompletingRebalance" || !by_group_.contains(changed->group)) return;
+    for (auto* each : by_group_.at(changed->group)) {
+      for (const auto& member : changed->members) each->note_member(member, event.id);
     }
   } else if (event.as<kafka::GroupsLoaded>() != nullptr) {
     for (const auto& [group, readers] : by_group_) evict(group, "");

@@ -140,17 +140,21 @@ void TopicReader::note_epoch(const kafka::ConsumerGroupUpdated& fact) {
   has_had_classic_member_ |= std::ranges::any_of(fact.members, &kafka::ConsumerShare::is_classic);
   if (has_had_classic_member_ || fact.loaded_in < coordinator_epoch_) return;
   const bool is_failover = std::exchange(coordinator_epoch_, fact.loaded_in) < fact.loaded_in;
-  has_forgotten_epoch_ |= is_failover && fact.assignment_epoch < assigned_epoch_;
+  has_forgotten_epoch_ |= is_failover && fact.assignment_epoch < assigned_epoch_ &&
+                          !may_have_lost_group_state(epoch_listed_);
   assigned_epoch_ = fact.members.empty() ? 0 : std::min(assigned_epoch_, fact.assignment_epoch);
 }
 
 void TopicReader::assign(const PartitionRecords& records,
                          const kafka::client::PartitionsAssigned& fact) {
   auto& progress = progress_of(records);
-  progress.owners.assign({topics_->node(), fact.client}, fact.member);
+  const auto listed = listed_[fact.member];
+  progress.owners.assign({topics_->node(), fact.client}, fact.member, listed);
   if (evicted_.contains(fact.member)) progress.owners.evict(fact.member);
-  if (members_.contains(fact.member))
-    assigned_epoch_ = std::max(assigned_epoch_, fact.generation.value());
+  if (members_.contains(fact.member) && fact.generation.value() > assigned_epoch_) {
+    assigned_epoch_ = fact.generation.value();
+    epoch_listed_ = listed;
+  }
   progress.inherited[topics_->node()] = progress.acknowledged;
   progress.positioned.erase(topics_->node());
 }

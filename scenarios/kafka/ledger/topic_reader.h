@@ -69,6 +69,8 @@ class TopicReader : public ReaderView {
   }
   /// The coordinator no longer has that member; with an empty name, it may have none of them.
   void evict(const std::string& member);
+  /// The coordinator has the member in a state of the group that it has yet to store.
+  void note_member(const std::string& member, sim::EventId fact) { listed_[member] = fact; }
   /// The members of a KIP-848 group; those that it had before are evicted.
   void set_members(std::set<std::string> members);
   /// The assignment epoch of a KIP-848 group, as its coordinator has it.
@@ -189,9 +191,11 @@ class TopicReader : public ReaderView {
 
   std::string_view objection_to(const PartitionRecords& records, const Progress& progress,
                                 const Jump& jump) const;
+  bool may_have_lost_group_state(sim::EventId since) const;
   std::string_view final_objection_to(const PartitionRecords& records, const Jump& jump) const;
   std::optional<AbandonedOffset> abandoned_offset(const PartitionRecords& records,
                                                   const Progress& progress) const;
+  bool may_be_compacted_unseen(const PartitionRecords& records, RecordNumber number) const;
   bool was_passed_before_expiry(const PartitionRecords& records, RecordNumber number) const;
   void count_processed(const PartitionRecords& records, std::int64_t offset);
   Progress& progress_of(const PartitionRecords& records);
@@ -224,6 +228,8 @@ class TopicReader : public ReaderView {
   bool has_forgotten_epoch_ = false;
   bool has_had_classic_member_ = false;
   std::int32_t assigned_epoch_ = 0;  // the highest that a member of the KIP-848 group was given
+  sim::EventId epoch_listed_{};      // when the coordinator last had that member before
+  std::map<std::string, sim::EventId> listed_;  // by member; see note_member()
   kafka::LeaderEpoch coordinator_epoch_{-1};
   std::set<std::string> members_;
   std::set<std::string> evicted_;  // an assignment may reach a member after its eviction

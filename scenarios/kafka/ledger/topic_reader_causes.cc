@@ -11,9 +11,10 @@ std::string_view TopicReader::objection_to(const PartitionRecords& records,
   const auto& brokers = topics_->brokers();
   if (!brokers.sees_inside()) return {};
   // A member that a coordinator forgot in a loss can stay a zombie for any length of time.
-  if (progress.owners.is_shared() && !brokers.loss_of_offsets(options_.group, {}))
+  if (const auto since = progress.owners.shared_since();
+      since && !may_have_lost_group_state(*since))
     return "two members of the group had the partition at once";
-  if (has_forgotten_epoch_ && !brokers.loss_of_offsets(options_.group, {}))
+  if (has_forgotten_epoch_)
     return "a new coordinator had forgotten the epochs of the group's members";
   if (has_stale_commit_) return "the coordinator accepted a commit from an earlier generation";
   if (jump.is_reset() && jump.follows_expiry && progress.has_expired_early)
@@ -21,6 +22,12 @@ std::string_view TopicReader::objection_to(const PartitionRecords& records,
   if (jump.abandoned && jump.abandoned->was_valid(records, options_.group, brokers))
     return needless_reset;
   return {};
+}
+
+bool TopicReader::may_have_lost_group_state(sim::EventId since) const {
+  AppendTime written;
+  written.fact = since;
+  return topics_->brokers().loss_of_offsets(options_.group, written).has_value();
 }
 
 // From outside, elections are seen late, and the log start offset only in the final read.
@@ -110,6 +117,22 @@ Outcome TopicReader::why_compacted(const RecordFates& fates, RecordNumber number
           format("compaction removed them before {} had added them up", aggregate), record.fact};
 }
 
+bool TopicReader::may_be_compacted_unseen(const PartitionRecords& records,
+                                          RecordNumber number) const {
+  if (records.unseen_compaction_since == Instant::max() || seen(records, number).is_fetched)
+    return false;
+  // The next record that it fetched shows when it passed this one.
+  auto next = number + 1;
+  while (next < records.end() && !seen(records, next).is_fetched) ++next;
+  if (next < records.end() && finished_at(records, next) < records.unseen_compaction_since)
+    return false;
+
+  bool is_removable = records[number].value == 0;  // a tombstone
+  for (auto newer = number + 1; newer < records.end() && !is_removable; ++newer)
+    is_removable = records[newer].key == records[number].key;
+  return is_removable;
+}
+
 Outcome TopicReader::why_passed_over(const RecordFates& fates, RecordNumber number) const {
   const auto& records = fates.records();
   const auto& record = records[number];
@@ -128,13 +151,8 @@ Outcome TopicReader::why_passed_over(const RecordFates& fates, RecordNumber numb
             "their offsets were committed before they were processed", record.fact};
   }
   // The replica that it fetched from had compacted them; the present leader has not.
-  if (record.was_compacted) return why_compacted(fates, number);
-  if (records.has_unseen_compaction && !seen(records, number).is_fetched) {
-    bool is_removable = record.value == 0;  // a tombstone
-    for (auto newer = number + 1; newer < records.end() && !is_removable; ++newer)
-      is_removable = records[newer].key == record.key;
-    if (is_removable) return why_compacted(fates, number);
-  }
+  if (record.was_compacted || may_be_compacted_unseen(records, number))
+    return why_compacted(fates, number);
   // A consumer detects a truncation by leader epochs. It cannot if the leader kept its epoch, or if it
   // has its position from a commit or a seek, which may have no epoch.
   const auto is_blind = [&record](const Jump& jump) {
@@ -178,7 +196,13 @@ Outcome TopicReader::why_passed_over(const RecordFates& fates, RecordNumber numb
     return {Column::lost, *loss->entry,
             "the log was truncated, and the group was already past their offsets", record.fact};
   }
-  if (records.follows_deleted) {
+  const auto resets_past_it = [&record](const Jump& jump) {
+    return jump.is_reset() && jump.from <= record.offset && record.offset < jump.to;
+  };
+  const bool has_expired_first =
+      fates[number] == Fate::expired &&
+      std::ranges::any_of(partitions_.at(records.id).jumps, resets_past_it);
+  if (records.follows_deleted && !has_expired_first) {
     return {Column::lost, excuses::deleted_topic,
             "the group kept its position from the deleted topic of the same name", record.fact};
   }

@@ -172,6 +172,8 @@ void CleanHistory::load(const kafka::LogLoaded& fact) {
   auto& replica = partitions_[fact.partition].replicas[fact.broker];
   const bool is_damaged = replica.lost_disk || damage_.has_lied(broker_node(fact.broker));
   const auto* log = logs_.find(fact.partition, fact.broker);
+  if (replica.taken.empty()) replica.is_taken_by_disk = false;
+  replica.is_taken_by_disk |= replica.lost_disk;
   const auto retired = std::exchange(replica.retired, {});
   if (replica.lost_power || is_damaged)
     replica.taken.insert(retired.lower_bound(std::max(fact.log_end, replica.durable)),
@@ -190,7 +192,9 @@ void CleanHistory::load(const kafka::LogLoaded& fact) {
       if (next < batch->first) replica.gaps.push_back({next, batch->first});
       next = batch->second.last_offset + 1;
       const bool was_synced = batch->second.last_offset < replica.durable;
-      if (is_damaged || (replica.lost_power && !was_synced)) replica.taken.insert(*batch);
+      const bool was_in_cache = replica.lost_power && !was_synced;
+      if (is_damaged || was_in_cache) replica.taken.insert(*batch);
+      replica.is_taken_by_disk |= is_damaged && !was_in_cache;
     }
   }
   if (replica.lost_power && log != nullptr && replica.durable < fact.log_end) {
@@ -242,18 +246,7 @@ void CleanHistory::lead(const kafka::BecameLeader& fact) {
   auto& taken = partition.replicas[fact.leader].taken;
   if (taken.empty()) return;
   auto why = std::exchange(partition.replicas[fact.leader].miscounted, nullptr);
-  if (why == nullptr) {
-    const auto end = std::prev(taken.end())->second.last_offset + 1;
-    why = std::make_shared<const Excuse>(Excuse::by(
-        excuses::unsynced_power_loss,
-        partition.replicas.size() == 1
-            ? format("the only replica, on broker {}, lost power before it had synced the records "
-                     "below offset {}",
-                     fact.leader, end)
-            : format("broker {} lost unsynced records below offset {} in a power failure and "
-                     "was elected leader before it had fetched them again",
-                     fact.leader, end)));
-  }
+  if (why == nullptr) why = std::make_shared<const Excuse>(why_taken(partition, fact.leader));
   partition.lose(taken, why);
   partition.lost_at = now_;
   for (const auto& gap : std::exchange(partition.replicas[fact.leader].gaps, {})) {
@@ -266,6 +259,25 @@ void CleanHistory::lead(const kafka::BecameLeader& fact) {
     partition.torn_at = fact.epoch_start;
   }
   taken.clear();
+}
+
+CleanHistory::Excuse CleanHistory::why_taken(const Partition& partition, kafka::BrokerId leader) {
+  const auto& replica = partition.replicas.at(leader);
+  const auto end = std::prev(replica.taken.end())->second.last_offset + 1;
+  if (replica.is_taken_by_disk)
+    return Excuse::by(excuses::lost_broker_disk,
+                      format("the disk of broker {} lost records below offset {}, and the broker "
+                             "became leader without them",
+                             leader, end));
+  return Excuse::by(
+      excuses::unsynced_power_loss,
+      partition.replicas.size() == 1
+          ? format("the only replica, on broker {}, lost power before it had synced the records "
+                   "below offset {}",
+                   leader, end)
+          : format("broker {} lost unsynced records below offset {} in a power failure and "
+                   "was elected leader before it had fetched them again",
+                   leader, end));
 }
 
 void CleanHistory::count_on_cut_logs(Partition& partition, const kafka::BecameLeader& fact,

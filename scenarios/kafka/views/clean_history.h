@@ -89,12 +89,13 @@ class CleanHistory {
     kafka::Offset to;
   };
   struct Replica {
-    LoggedBatches taken;      // by a power loss, and not replaced since
-    LoggedBatches retired;    // below the log's start before they were synced
-    std::vector<Range> gaps;  // among them, where compaction or retention had left nothing
-    kafka::Offset durable{};  // all below it was synced: no power loss takes it
-    bool lost_power = false;  // since the log was loaded last
-    bool lost_disk = false;   // likewise
+    LoggedBatches taken;            // by a power loss, and not replaced since
+    LoggedBatches retired;          // below the log's start before they were synced
+    std::vector<Range> gaps;        // among them, where compaction or retention had left nothing
+    kafka::Offset durable{};        // all below it was synced: no power loss takes it
+    bool lost_power = false;        // since the log was loaded last
+    bool lost_disk = false;         // likewise
+    bool is_taken_by_disk = false;  // `taken` has batches that no fsync would have saved
     std::set<kafka::ProducerId> producers;
     // Of what was not synced a power loss may have taken a whole segment, and left the next: one
     // without a byte passes for complete (K-REC-4).
@@ -143,6 +144,7 @@ class CleanHistory {
   void lead(const kafka::BecameLeader& fact);
   void count_on_cut_logs(Partition& partition, const kafka::BecameLeader& fact,
                          kafka::LeaderEpoch led_in);
+  static Excuse why_taken(const Partition& partition, kafka::BrokerId leader);
   void lead_uncleanly(Partition& partition, const kafka::BecameLeader& fact) const;
   void lose(const std::string& node, bool Replica::*what);
 

@@ -35,7 +35,6 @@ void ClientTroubles::on_fact(const sim::TraceEvent& event) {
     note_failure(*failed, event);
   } else if (const auto* refused = event.as<kafka::ProduceRefused>()) {
     const auto topic = topic_of(refused->partition);
-    if (refused->error == "MESSAGE_TOO_LARGE") too_large_.insert(topic);
     if (refused->error.starts_with("NOT_ENOUGH_REPLICAS"))
       too_few_replicas_[topic].try_emplace(std::chrono::floor<std::chrono::seconds>(event.at),
                                            event.id);
@@ -183,7 +182,9 @@ void ClientTroubles::note_failure(const kafka::client::RecordFailed& failed,
   const std::string error(name_of(failed.error));
   Cause cause;
   if (failed.error == ErrorCode::message_too_large) {
-    const auto limit = too_large_.contains(topic) ? causes::large_record : causes::large_request;
+    // Both limits have this error, but the producer names its own in the message.
+    const bool is_own = failed.message.find("max.request.size") != std::string::npos;
+    const auto limit = is_own ? causes::large_request : causes::large_record;
     cause = {limit, format("the records are larger than {}", limit.text)};
   } else if (failed.error == ErrorCode::invalid_record) {
     cause = {{causes::client_error, error}, failed.message};

@@ -70,8 +70,7 @@ class ClientTroubles {
   std::map<std::pair<std::string, std::string>, Tally> fatal_errors_;
   bool may_have_lost_state_ = false;  // a coordinator, to a crash or a disk fault
   std::map<std::string, std::map<Instant, sim::EventId>> too_few_replicas_;  // by topic
-  std::set<std::string> too_large_;         // topics, by the brokers' limit
-  std::set<std::string> clients_;           // nodes
+  std::set<std::string> clients_;                                            // nodes
   std::map<std::string, std::string> ids_;  // transactional, by node
   std::map<std::string, Cause> fencings_;   // the last, by transactional id
   std::map<Instant, Cause> timeouts_;

@@ -10,8 +10,9 @@
 namespace logquake::scenario::ledger {
 
 void QueueFlows::on_fact(const sim::TraceEvent& event) {
+  faults_.on_fact(event);
   if (const auto* moved = moves_.new_move(event)) {
-    move(*moved, event.id);
+    move(*moved, event);
   } else if (const auto* published = event.as<queue::MessagePublished>()) {
     publish(*published, event);
   } else if (const auto* answered = event.as<queue::PublishAnswered>()) {
@@ -42,7 +43,6 @@ void QueueFlows::on_fact(const sim::TraceEvent& event) {
   } else if (const auto* wiped = event.as<sim::NodeLostDisk>()) {
     note_disk_fault(wiped->node, DiskFault::damage);
   } else if (event.as<sim::FaultStruck>() != nullptr) {
-    has_had_fault_ = true;
     damage_.on_fact(event);
   }
 }
@@ -51,6 +51,7 @@ void QueueFlows::publish(const queue::MessagePublished& published, const sim::Tr
   auto& message =
       messages_.try_emplace(published.body, Message{published.exchange, event.id}).first->second;
   ++message.publishes;
+  message.publisher = event.node_name;
   message.is_persistent = published.is_persistent;
   if (!message.first_published) message.first_published = event.at;
   const auto number =
@@ -71,19 +72,24 @@ void QueueFlows::note_disk_fault(const std::string& node, DiskFault fault) {
   }
 }
 
-void QueueFlows::move(const queue::MessageMoved& moved, sim::EventId fact) {
+void QueueFlows::move(const queue::MessageMoved& moved, const sim::TraceEvent& event) {
   auto& copy = queues_[moved.queue][moved.body];
   auto& message = messages_[moved.body];
   if (moved.move == "enqueued") {
     copy.held.insert(moved.serial);
     ++copy.deliveries_due;
     bodies_[moved.serial] = moved.body;
-    message.last_enqueued = fact;
+    message.last_enqueued = event.id;
+    if (!message.has_confirms && message.due.contains(moved.queue)) {
+      const auto& home = plan_.cluster.definitions.queues.at(moved.queue).home;
+      arrivals_[{message.publisher, home}].try_emplace(message.first_published.value_or(event.at),
+                                                       event.at);
+    }
   } else if (is_removal(moved.move) || moved.move == "refused") {
     if (is_removal(moved.move) && copy.held.erase(moved.serial) > 0)
       stores_[moved.queue].settled.insert(moved.serial);
     copy.left_by = moved.move;
-    copy.left = fact;
+    copy.left = event.id;
   }
 }
 
@@ -160,15 +166,42 @@ Outcome QueueFlows::route_of(const std::string& body, const Message& message,
                              bool has_settled) const {
   if (message.due.empty() && !message.is_mandatory)
     return {Column::lost, causes::not_mandatory, "no queue is bound for them", message.fact};
-  const auto reached = std::ranges::count_if(message.due, [&](const std::string& queue) {
+  const auto has_it = [&](const std::string& queue) {
     return queues_.contains(queue) && queues_.at(queue).contains(body);
-  });
+  };
+  const auto reached = std::ranges::count_if(message.due, has_it);
   if (reached > 0 && reached == std::ssize(message.due)) return {};
   if (!message.has_confirms && !has_settled) return pending("they are in flight");
-  // Nothing shows where an unconfirmed message vanished, but none does without a fault.
-  return {
-      Column::lost, !message.has_confirms && has_had_fault_ ? causes::no_confirms : causes::none,
-      reached == 0 ? "no queue received them" : "a bound queue did not receive them", message.fact};
+  const auto is_explained = [&](const std::string& queue) {
+    return has_it(queue) || has_met_fault(message, queue);
+  };
+  // Without a bound queue it is the return that was lost.
+  const bool was_in_fault = message.due.empty() ? has_met_fault(message, "")
+                                                : std::ranges::all_of(message.due, is_explained);
+  return {Column::lost, !message.has_confirms && was_in_fault ? causes::no_confirms : causes::none,
+          reached == 0 ? "no queue received them" : "a bound queue did not receive them",
+          message.fact};
+}
+
+// Nothing shows where an unconfirmed message vanished. But its path keeps the order, and worked for
+// the publisher's messages before and after it, so the fault must lie between those two.
+bool QueueFlows::has_met_fault(const Message& message, const std::string& queue) const {
+  Instant from{};
+  auto to = Instant::max();
+  const auto& queues = plan_.cluster.definitions.queues;
+  const auto path = queues.contains(queue)
+                        ? arrivals_.find({message.publisher, queues.at(queue).home})
+                        : arrivals_.end();
+  if (path != arrivals_.end() && message.first_published) {
+    const auto& arrivals = path->second;
+    if (const auto own = arrivals.lower_bound(*message.first_published); own != arrivals.begin())
+      from = std::prev(own)->first;
+    if (const auto next = arrivals.upper_bound(*message.first_published); next != arrivals.end())
+      to = next->second;
+  }
+  return faults_.overlaps(from, to, [&](std::string_view node) {
+    return node == message.publisher || std::ranges::count(plan_.cluster.nodes, node) > 0;
+  });
 }
 
 Outcome QueueFlows::why_repeated(const Message& message, const Copy& copy) {

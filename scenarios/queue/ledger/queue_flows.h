@@ -8,6 +8,7 @@
 
 #include "reports/timing.h"
 #include "scenarios/common/disk_damage.h"
+#include "scenarios/common/fault_spans.h"
 #include "scenarios/common/outcome.h"
 #include "scenarios/queue/plan/queue_plan.h"
 #include "scenarios/queue/views/message_moves.h"
@@ -17,7 +18,7 @@ namespace logquake::scenario::ledger {
 /// A message is known by its body: a publisher that sends it again gives it another serial.
 class QueueFlows {
  public:
-  explicit QueueFlows(const QueuePlan& plan) : plan_(plan) {}
+  QueueFlows(const QueuePlan& plan, const sim::FaultPlan& faults) : plan_(plan), faults_(faults) {}
   void on_fact(const sim::TraceEvent& event);
   std::vector<report::Flow> flows(bool has_settled) const;
   /// From the first publish of a message until a consumer has processed it.
@@ -37,6 +38,7 @@ class QueueFlows {
     sim::EventId last_enqueued{};
     std::optional<Instant> first_published{};
     std::set<std::string> due{};  // the queues that are bound for it
+    std::string publisher{};      // its node
   };
   enum class DiskFault : std::uint8_t { none, power_loss, damage };
   /// The files of a classic queue since its last recovery.
@@ -58,11 +60,12 @@ class QueueFlows {
     sim::EventId left{};
   };
 
-  void move(const queue::MessageMoved& moved, sim::EventId fact);
+  void move(const queue::MessageMoved& moved, const sim::TraceEvent& event);
   void publish(const queue::MessagePublished& published, const sim::TraceEvent& event);
   void note_disk_fault(const std::string& node, DiskFault fault);
   void recover(const queue::QueueRecovered& recovered, const sim::TraceEvent& event);
   Outcome route_of(const std::string& body, const Message& message, bool has_settled) const;
+  bool has_met_fault(const Message& message, const std::string& queue) const;
   static Outcome why_repeated(const Message& message, const Copy& copy);
   Outcome outcome_of(const std::string& queue, const Message& message, const Copy& copy,
                      bool has_settled) const;
@@ -71,7 +74,9 @@ class QueueFlows {
   const QueuePlan& plan_;
   MoveFilter moves_;
   DiskDamage damage_;
-  bool has_had_fault_ = false;
+  FaultSpans faults_;
+  /// Messages without confirms that got through, by publisher and by the node of the queue: when each was published, and when it was enqueued.
+  std::map<std::pair<std::string, std::string>, std::map<Instant, Instant>> arrivals_;
   std::map<std::string, Store> stores_;                // by queue
   std::map<std::string, report::TimingMeter> meters_;  // by queue
   std::map<std::string, Message> messages_;

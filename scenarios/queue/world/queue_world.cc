@@ -34,7 +34,8 @@ class QueueWorld : public World {
       : plan_(plan),
         platform_(platform),
         view_(platform.listening(std::make_shared<QueueView>())),
-        flows_(platform.listening(std::make_shared<ledger::QueueFlows>(plan))) {
+        flows_(platform.listening(
+            std::make_shared<ledger::QueueFlows>(plan, platform.simulation.injector().plan()))) {
     auto& simulation = platform.simulation;
     for (const auto& node : plan.cluster.nodes)
       simulation.add_node(node, queue::server(plan.cluster));

@@ -5,6 +5,7 @@
 #include "models/broker/group_facts.h"
 #include "models/broker/request_faults.h"
 #include "models/client/facts.h"
+#include "models/client/member_facts.h"
 #include "models/protocol/wire/record_batch.h"
 #include "scenarios/common/nodes.h"
 #include "scenarios/kafka/views/cluster_view.h"
@@ -65,6 +66,9 @@ void ObservedBrokers::on_fact(const sim::TraceEvent& event) {
     const auto first =
         records == nullptr ? ledger::no_record : records->latest_at(answered->base_offset.value());
     if (first != ledger::no_record) answers_[(*records)[first].fact] = event.at;
+  } else if (const auto* position = event.as<kafka::client::PositionSet>()) {
+    if (position->why == "earliest")
+      listed_starts_[to_string(position->partition)] = {event.at, position->offset.value()};
   } else {
     note_transaction(event);
     faults_.on_fact(event);
@@ -125,16 +129,27 @@ void ObservedBrokers::mark_removed(PartitionRecords& records) const {
   records.created = known->second.terms.front().since;
   const bool is_compacted =
       cluster_.config(records.topic, "cleanup.policy").find("compact") != std::string::npos;
-  records.has_unseen_compaction = is_compacted && known->second.terms.size() > 1;
+  // The cleaner goes on after a record was read back, and an earlier leader has compacted by itself.
+  if (is_compacted)
+    records.unseen_compaction_since =
+        known->second.terms.size() > 1 ? Instant() : log->second.first_read;
+  const auto start = log_start(records.name);
   for (auto number = records.begin(); number < records.end(); ++number) {
     auto& record = records[number];
-    record.has_expired = record.offset < log->second.start;
+    record.has_expired = record.offset < start;
     // Compaction leaves a gap, where a truncation lets other records take the offsets.
     record.was_compacted = is_compacted && !record.has_expired && record.offset < log->second.end &&
                            entry_at(records, record.offset) == nullptr;
     records.follows_deleted |=
         !is_in_log(records, record) && fate_of_missing(records, record) == Fate::deleted;
   }
+}
+
+std::int64_t ObservedBrokers::log_start(const std::string& partition) const {
+  const auto read = end_.logs.at(partition).start;
+  const auto listed = listed_starts_.find(partition);
+  const bool is_newer = listed != listed_starts_.end() && listed->second.first > end_.read_at;
+  return is_newer ? std::max(read, listed->second.second) : read;
 }
 
 const FinalLog::Entry* ObservedBrokers::entry_at(const PartitionRecords& records,
@@ -177,7 +192,9 @@ void ObservedBrokers::locate(const PartitionRecords& records, std::span<Fate> fa
     // An entry of the log stands for one copy, although a retry may have taken the offset of a truncated one.
     const auto found =
         records.find(record.offset, [&](auto each) { return is_in_log(records, records[each]); });
-    fate = found == number++ ? Fate::in_log : fate_of_missing(records, record);
+    // Retention may have deleted it since it was read back.
+    const auto stored = record.has_expired ? Fate::expired : Fate::in_log;
+    fate = found == number++ ? stored : fate_of_missing(records, record);
   }
 }
 

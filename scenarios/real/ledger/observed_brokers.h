@@ -33,7 +33,6 @@ class ObservedBrokers : public ledger::BrokerView {
   void apply_read_back();
 
   const FinalState& end() const { return end_; }
-  bool has_had_faults() const { return faults_.has_had_faults; }
   const std::map<std::string, Instant>& last_appends() const { return last_appends_; }  // by topic
 
   bool sees_inside() const override { return false; }
@@ -65,6 +64,8 @@ class ObservedBrokers : public ledger::BrokerView {
   void note_append(const kafka::BatchAppended& fact, const sim::TraceEvent& event);
   void note_transaction(const sim::TraceEvent& event);
   void mark_removed(PartitionRecords& records) const;
+  /// Of a partition that was read back.
+  std::int64_t log_start(const std::string& partition) const;
   const FinalLog::Entry* entry_at(const PartitionRecords& records, std::int64_t offset) const;
   bool is_in_log(const PartitionRecords& records, const StoredRecord& record) const;
   /// Of a record that is not in the log.
@@ -80,6 +81,8 @@ class ObservedBrokers : public ledger::BrokerView {
   ledger::Readers* readers_ = nullptr;
   BrokerFaults faults_;
   std::map<std::string, Instant> last_appends_;
+  /// By partition: the log start offset that a consumer was last told, and when.
+  std::map<std::string, std::pair<Instant, std::int64_t>> listed_starts_;
   std::map<sim::EventId, Instant> answers_;  // by the append of their batch
   std::map<std::int64_t, std::shared_ptr<Transaction>> by_session_;
   /// All transactions of a real client's epoch count as one, with session 0.

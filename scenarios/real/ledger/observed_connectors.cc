@@ -1,9 +1,12 @@
 #include "scenarios/real/ledger/observed_connectors.h"
 
 #include <algorithm>
+#include <array>
 #include <set>
 
+#include "models/broker/group_facts.h"
 #include "models/connect/plugins/unmodelled.h"
+#include "models/connect/registry/schema_registry.h"
 #include "scenarios/real/ledger/source_records.h"
 
 namespace logquake::scenario::real {
@@ -39,12 +42,16 @@ ObservedConnectors::ObservedConnectors(sim::Simulation& simulation, const KafkaP
       plan_(plan),
       planned_(connectors),
       ledger_(ledger),
-      brokers_(brokers) {
+      brokers_(brokers),
+      faults_(simulation.injector().plan()) {
   for (const auto& placed : connectors.declared) {
     if (!uses_known_tables(placed, plan.cluster)) continue;
     auto& connector = ledger.connectors().add_observed(placed);
     if (!placed.is_source()) {
       connector.outside->commits = &commits_.emplace_back(brokers.end(), connector.group());
+      connector.outside->may_have_put_again = [this, &connector](const ledger::RowRead& read) {
+        return may_have_put_again(connector, read);
+      };
       sinks_.push_back(&connector);
     } else if (connector.server != nullptr) {
       sources_.push_back(&connector);
@@ -54,7 +61,14 @@ ObservedConnectors::ObservedConnectors(sim::Simulation& simulation, const KafkaP
 
 void ObservedConnectors::on_fact(const sim::TraceEvent& event) {
   if (sources_.empty()) return;
-  if (!first_fault_ && brokers_.has_had_faults()) first_fault_ = event.id;
+  faults_.on_fact(event);
+  if (const auto* commit = event.as<kafka::OffsetCommitted>()) {
+    auto& times = commit_times_[{commit->group, commit->partition}];
+    times.erase(times.upper_bound(commit->offset.value()), times.end());
+    times.try_emplace(commit->offset.value(), event.at);
+  } else if (const auto* deleted = event.as<kafka::OffsetDeleted>()) {
+    commit_times_.erase({deleted->group, deleted->partition});
+  }
   if (const auto* server = ledger_.databases().find(event.node_name))
     positions_[server->name()].on_fact(event);
 }
@@ -76,7 +90,6 @@ void ObservedConnectors::apply_read_back() {
     find_positions(*source);
   }
   for (auto* sink : sinks_) {
-    sink->outside->may_have_restarted = first_fault_.has_value();
     for (const auto& read : reads_)
       sink->first_put = std::min(sink->first_put.value_or(Instant::max()), read.acknowledged);
   }
@@ -98,15 +111,52 @@ void ObservedConnectors::read_table(ledger::Connector& source, const std::string
       read.partition = &records;
       read.record = number;
       read.acknowledged = record.at;
-      // Starts of tasks cannot be seen, so after a fault any record may be from a new task. That
-      // does not allow an exactly-once source to repeat one.
-      if (first_fault_ && record.fact > *first_fault_ && !record.transaction)
-        read.life = source.lives++;
-      source.tables[table].keys[row->key].push_back(&read);
+      auto& reads = source.tables[table].keys[row->key];
+      // A new task does not allow an exactly-once source to repeat a record.
+      if (!reads.empty() && !record.transaction) {
+        const auto [from, to] = std::minmax(reads.back()->acknowledged, record.at);
+        read.life = may_have_restarted(source, from, to) ? source.lives++ : reads.back()->life;
+      }
+      reads.push_back(&read);
     }
   }
   const auto why = topic ? rows.why_inexact() : "transformations route each record by its content";
   if (!why.empty()) source.outside->inexact_tables[table] = why;
+}
+
+// Starts of tasks cannot be seen. One may follow a fault of a server that the connector needs.
+bool ObservedConnectors::may_have_restarted(const ledger::Connector& connector, Instant from,
+                                            Instant to) const {
+  constexpr Duration rebalance_timeout = 60s;  // Connect's default rebalance.timeout.ms
+  const auto recovery = rebalance_timeout + plan_.lost_worker_delay + plan_.capture_delay;
+  return faults_.overlaps(from - recovery, to, [&](std::string_view node) {
+    if (const auto* server = ledger_.databases().find(node)) return server == connector.server;
+    constexpr std::array groups{"connect-", "broker-", "controller-", "zookeeper-"};
+    return node == connect::registry_node || std::ranges::any_of(groups, [node](const char* group) {
+             return node.starts_with(group);
+           });
+  });
+}
+
+// A sink reads a record again only until its offset is committed, unless that commit becomes invalid.
+bool ObservedConnectors::may_have_put_again(const ledger::Connector& sink,
+                                            const ledger::RowRead& read) const {
+  constexpr Duration commit_timeout = 5s;  // the default offsets.commit.timeout.ms
+  const auto& record = (*read.partition)[read.record];
+  const ledger::AppendTime appended(record);
+  if (brokers_.loss_of_offsets(sink.group(), appended) ||
+      brokers_.loss_since(read.partition->name, appended))
+    return true;
+
+  auto until = Instant::max();
+  if (const auto times = commit_times_.find({sink.group(), read.partition->name});
+      times != commit_times_.end()) {
+    const auto commit = times->second.upper_bound(record.offset);
+    if (commit != times->second.end() &&
+        simulation_.now() - commit->second < ledger_.readers().topics().offsets_retention())
+      until = commit->second + commit_timeout;
+  }
+  return may_have_restarted(sink, record.at, until);
 }
 
 void ObservedConnectors::find_positions(ledger::Connector& source) {

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/common/fault_spans.h"
 #include "scenarios/connect/plan/planned_connectors.h"
 #include "scenarios/platform/ledger/ledger.h"
 #include "scenarios/real/ledger/commit_positions.h"
@@ -48,6 +49,8 @@ class ObservedConnectors {
   void read_table(ledger::Connector& source, const std::string& table,
                   const std::vector<ledger::RecordFates>& fates);
   void find_positions(ledger::Connector& source);
+  bool may_have_restarted(const ledger::Connector& connector, Instant from, Instant to) const;
+  bool may_have_put_again(const ledger::Connector& sink, const ledger::RowRead& read) const;
   bool is_followed(const std::string& name) const;
 
   sim::Simulation& simulation_;
@@ -61,7 +64,9 @@ class ObservedConnectors {
   std::deque<ledger::RowRead> reads_;
   std::map<std::string, CommitPositions> positions_;  // by server
   std::map<std::string, std::int64_t> before_load_;   // the last commit, by server
-  std::optional<sim::EventId> first_fault_;
+  FaultSpans faults_;
+  /// By group and partition: when each offset was first committed, since the group last went back.
+  std::map<std::pair<std::string, std::string>, std::map<std::int64_t, Instant>> commit_times_;
 };
 
 }  // namespace logquake::scenario::real

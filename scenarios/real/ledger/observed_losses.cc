@@ -123,18 +123,25 @@ ledger::BrokerView::Loss ObservedBrokers::loss_by_fault(const ClusterState::Part
           excuses::unclean_election,
           format("broker {} was elected leader although it was not in the ISR", term.leader));
   }
+  Loss loss;
+  int best = 0;
   for (const auto& [at, broker, spares_synced] : faults_.data_faults) {
     if ((spares_synced && (at < written || at > unsynced_until)) ||
         !(led_alone_since(partition, broker, at) ||
           led_first_since(partition, faults_, broker, at)))
       continue;
-    return CleanHistory::Excuse::by(
-        excuses::unsynced_power_loss,
+    // A wipe also cuts the power, but no fsync would have saved the records. A disk fault
+    // from before the write is the least likely cause.
+    const int rank = spares_synced ? 2 : at < written ? 1 : 3;
+    if (rank <= best) continue;
+    best = rank;
+    loss = CleanHistory::Excuse::by(
+        spares_synced ? excuses::unsynced_power_loss : excuses::lost_broker_disk,
         format("broker {} {} and then led the partition without another replica to fetch them from",
                broker,
                spares_synced ? "lost power before they were synced," : "lost data on its disk,"));
   }
-  return std::nullopt;
+  return loss;
 }
 
 // Which offsets a fault took is known only for records that passed a port, and markers do not.
@@ -157,8 +164,7 @@ ledger::BrokerView::Loss ObservedBrokers::loss_of_offsets(const std::string& gro
 }
 
 bool ObservedBrokers::may_start_beyond(const std::string& partition, std::int64_t offset) const {
-  const auto log = end_.logs.find(partition);
-  return log == end_.logs.end() || log->second.start > offset;
+  return !end_.logs.contains(partition) || log_start(partition) > offset;
 }
 
 // A transaction is atomic only while none of its logs loses records.

@@ -35,6 +35,7 @@ struct FinalLog {
   std::int64_t start = 0;
   std::int64_t end = 0;                               // the next offset to read
   kafka::LeaderEpoch epoch = kafka::no_leader_epoch;  // in which it was read
+  Instant first_read = Instant::max();                // later readings only add to `entries`
 };
 
 struct FinalState {

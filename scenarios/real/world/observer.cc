@@ -157,6 +157,7 @@ class Observer {
     auto& known = seen_->end.logs[format("{}-{}", topic, partition.partition_index)];
     auto log =
         known.epoch == partition.leader_epoch ? known : FinalLog{.epoch = partition.leader_epoch};
+    log.first_read = std::min(log.first_read, node_.simulation().now());
     auto& channel =
         readers_.try_emplace(partition.leader_id, node_, address_of(partition.leader_id))
             .first->second;
