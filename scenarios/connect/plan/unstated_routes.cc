@@ -62,8 +62,8 @@ constexpr auto harmless_settings = std::to_array<std::string_view>({"auto.create
 bool is_harmless(const std::string& name) {
   constexpr auto families = std::to_array<std::string_view>(
       {"connection.", "consumer.override.isolation.level", "consumer.override.metadata.max.age.ms",
-       "errors.", "exactly.once.support", "key.converter", "predicates", "transforms",
-       "topic.creation.", "value.converter"});
+       "errors.", "exactly.once.support", "key.converter", "predicates", "producer.override.",
+       "transforms", "topic.creation.", "value.converter"});
   return std::any_of(families.begin(), families.end(),
                      [&name](std::string_view family) { return name.starts_with(family); }) ||
          std::find(harmless_settings.begin(), harmless_settings.end(), name) !=

@@ -9,6 +9,7 @@
 #include "scenarios/kafka/plan/planned_brokers.h"
 #include "scenarios/platform/ledger/leads_to_verdict.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
+#include "sim/base/ascii.h"
 #include "sim/base/properties_text.h"
 #include "sim/base/setting_values.h"
 #include "sim/injector.h"
@@ -178,7 +179,7 @@ void Ledger::on_fact(const sim::TraceEvent& event) {
   if (const auto* moved = event.as<kafka::LogStartMoved>()) {
     if (auto* records = topics_.partition(moved->partition)) retire_old_records(*records);
   } else if (const auto* acted = event.as<OperatorActed>()) {
-    has_run_sql_ = has_run_sql_ || acted->action == run_sql_action;
+    if (acted->action == run_sql_action) operator_sql_ += lower_case(acted->argument) + "\n";
   }
 }
 
@@ -398,7 +399,8 @@ Instant Ledger::now() const { return simulation_.now(); }
 
 bool Ledger::has_clients(const std::string& table) const {
   const auto bare = table.substr(table.find('.') + 1);
-  return plan_.is_served || has_run_sql_ ||
+  return plan_.is_served ||
+         operator_sql_.find(lower_case(bare.substr(bare.rfind('.') + 1))) != std::string::npos ||
          std::ranges::any_of(plan_.sql, [&](const SqlWorkload& workload) {
            return table == database_key(plan_.cluster, workload.connection.address.host,
                                         workload.connection.database) +

@@ -75,7 +75,7 @@ class Ledger {
   std::vector<LeadsTo> leads_to_;
   std::set<std::string> followed_;
   std::map<std::string, report::Flow> retired_;  // by topic
-  bool has_run_sql_ = false;
+  std::string operator_sql_;                     // in lower case
   std::optional<Instant> first_look_;
   Instant next_look_{};
   Instant next_count_{};
