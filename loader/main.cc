@@ -115,6 +115,9 @@ extern "C" void loader_main(long argument_count, const char* const* arguments) {
   install_trap_handler();
   start_main_process();
   open_channel(receive_frame);
+  set_timer_slack(
+      std::clamp(number_in_environment(environment, "LOGQUAKE_TIMER_SLACK_MS"), 0L, 1000L) *
+      millisecond);
   if (*arguments[snapshot_argument] != '\0') begin_start_up(serve_copies);
   mount_files(arguments);
   for (const auto device : {Device::null, Device::standard_output, Device::standard_error})

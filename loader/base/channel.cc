@@ -35,6 +35,8 @@ struct Channel {
   long alone_until = 0;
   long quiet_until = 0;
   long last_wait = 0;
+  long timer_slack = 0;
+  long idle_wakeups = 0;  // since the last frame in either direction
   bool settles_every_frame = false;
 } channel;
 std::array<char, 1 << 16> input_buffer;
@@ -75,6 +77,7 @@ void receive_turn() {
     if (header.kind == FrameKind::quiet) {
       channel.quiet_until = header.value;
     } else {
+      if (header.kind != FrameKind::go) channel.idle_wakeups = 0;
       channel.receiver(header, channel.payload);
     }
   }
@@ -129,6 +132,7 @@ void emit(FrameKind kind, int id, long value, std::string_view bytes) {
        kind != FrameKind::outside_volumes) ||
       channel.output.size() > turn_bytes)
     channel.alone_until = 0;
+  if (kind != FrameKind::wait) channel.idle_wakeups = 0;
   const std::string copy(bytes);  // a bad pointer must fault before the header is queued
   channel.output.append(bytes_of(header_for(kind, id, value, copy))).append(copy);
 }
@@ -146,6 +150,15 @@ void wait_for_simulator(long deadline) {
   channel.quiet_until = 0;
   receive_turn();
 }
+
+void wait_while_idle(long deadline) {
+  constexpr long exact_wakeups = 10;
+  const long least =
+      std::min((++channel.idle_wakeups - exact_wakeups) * 2 * millisecond, channel.timer_slack);
+  wait_for_simulator(least > 0 ? std::max(deadline, machine.now + least) : deadline);
+}
+
+void set_timer_slack(long slack) { channel.timer_slack = slack; }
 
 void settle_every_frame() {
   channel.settles_every_frame = true;

@@ -23,6 +23,10 @@ void emit(FrameKind kind, int id, long value = 0, std::string_view bytes = {});
 /// Lets simulated time pass until the deadline, or until frames arrive.
 void wait_for_simulator(long deadline);
 
+/// The same when no thread can run. A program that keeps waking up without any input or output oversleeps by at most the timer slack. KafkaJS 2.2.4 wakes every millisecond.
+void wait_while_idle(long deadline);
+void set_timer_slack(long slack);
+
 /// From now on the turn ends after every frame: stores to a mapped file cannot be intercepted.
 void settle_every_frame();
 

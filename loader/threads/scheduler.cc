@@ -58,7 +58,7 @@ long collect_runnable() {
 
 void choose_thread() {
   for (long deadline = collect_runnable(); runnable.empty(); deadline = collect_runnable())
-    wait_for_simulator(deadline);
+    wait_while_idle(deadline);
   current = runnable[schedule_random.next() % runnable.size()];
 }
 
