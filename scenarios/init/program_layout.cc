@@ -35,6 +35,7 @@ class Layout {
 
   std::string run() {
     drop_wrappers();
+    drop_go_watcher();
     if (words_.empty() || has_match(line(), R"(^(\S*/)?(python[\d.]*|node|(ba)?sh|jshell)$)"))
       return "it has no command that starts an application";
     if (has_match(
@@ -103,8 +104,8 @@ class Layout {
     const auto file = config::captured(
         watched,
         R"(^(?:npx )?(?:nodemon|node --watch|tsx watch|ts-node-dev)(?: -L| --(?:legacy-watch|respawn|transpile-only|exec ts-node))* (\.?[\w/][\w./-]*)$)");
-    if (file.empty() ||
-        has_match(files_.text(path_in(program_.directory, "nodemon.json")), R"("(exec|env))"))
+    if (file.empty() || has_match(files_.text(path_in(program_.directory, "nodemon.json")),
+                                  R"re("(exec(?!"\s*:\s*"(npx )?(ts-)?node( [\w./-]+)?")|env))re"))
       return;
     if (has_match(watched, "tsx watch")) {
       words_ = {"node", "--import", "tsx", file};
@@ -113,6 +114,19 @@ class Layout {
     } else {
       words_ = {"node", file};
     }
+  }
+
+  // These compile the application whenever a file changes, and name its package in their arguments or their file.
+  void drop_go_watcher() {
+    if (!has_match(line(), R"(^(\S*sh -c )?(\S*/)?(CompileDaemon|air|reflex|gow|fresh)( |$))"))
+      return;
+    auto text = line() + " " + files_.text(path_in(program_.directory, ".air.toml"));
+    for (const auto& each : program_.environment.all)
+      text = config::replaced(text, "${" + each.name + "}", each.value);
+    text = config::replaced(text, image_.workdir + "/", "./");
+    auto package = config::captured(text, R"(go (?:build|run)(?: -o \S+| -\S+)* ([\w./-]+))");
+    if (package.ends_with(".go")) package = "./" + parent_of(path_in(".", package));
+    words_ = {"go", "run", package.empty() || package == "./." ? "." : package};
   }
 
   // A build tool would download and compile inside the simulation.

@@ -50,6 +50,10 @@ traffic::CatchUp::Options catch_up_options(const Value& root) {
   if (const auto* settle = root.find("settle")) {
     if (const auto length = parse_duration(settle->text())) options.settle = *length;
   }
+  // Without inputs, `logquake test` only looks at how the programs start.
+  if (const auto* effects = root.find("effects");
+      effects != nullptr && effects->find("input") == nullptr)
+    options.settle = 1s;
   const auto is_leads_to = [](const Value& table) {
     const auto* checker = table.find("checker");
     return checker == nullptr || checker->text() == "leads-to";  // `forbid` has no checker

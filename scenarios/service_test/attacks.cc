@@ -61,6 +61,13 @@ bool Attacks::applies(std::size_t step, FaultKind kind) const {
   if (own.kind == Step::Kind::fetch) return false;
   if (own.kind == Step::Kind::read) return kind == FaultKind::error;
   const bool has_peer = own.kind != Step::Kind::reply && own.kind != Step::Kind::log;
+  // These take minutes of simulated time, and a third call to one peer rarely shows more than the first two.
+  const bool is_long = kind == FaultKind::outage || kind == FaultKind::stall_and_kill ||
+                       kind == FaultKind::rebalance;
+  const auto is_alike = [&own](const Step& each) {
+    return each.program == own.program && each.peer == own.peer && each.kind == own.kind;
+  };
+  if (is_long && std::count_if(steps_.data(), &own, is_alike) >= 2) return false;
   switch (kind) {
     case FaultKind::error:
     case FaultKind::lost_reply:
@@ -225,6 +232,8 @@ std::string Attacks::cure(const StepFault& fault, const Deviation& failure) cons
   using enum Step::Kind;
   const auto harm = failure.kind;
   if (harm != Deviation::Kind::lost) return general_cure(harm);
+  if (failure.text.find(" is gone") != std::string::npos)
+    return "do not drop data at a start or a stop, as ddl-auto=create does";
   const bool has_written = follows(fault.step, sql) || follows(fault.step, store);
   const bool is_error = fault.kind == FaultKind::error || fault.kind == FaultKind::outage ||
                         fault.kind == FaultKind::lost_reply;

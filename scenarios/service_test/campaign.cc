@@ -220,8 +220,10 @@ class InputCampaign {
         result_.remarks.push_back(format("{} if {}", remark, fault));
     }
     if (outcome.finding > 0 || run.doubt.empty()) return outcome;
-    add_once(result_.doubts,
-             run.doubt == "interrupted" ? run.doubt : format("{}: {}", fault, run.doubt));
+    if (std::ranges::none_of(result_.doubts,
+                             [&run](const auto& known) { return known.ends_with(run.doubt); }))
+      result_.doubts.push_back(run.doubt == "interrupted" ? run.doubt
+                                                          : format("{}: {}", fault, run.doubt));
     return {fault, "unknown", run.doubt};
   }
 
@@ -238,8 +240,11 @@ void conclude(TestResult& result) {
   std::int64_t faulty = 0;
   for (const auto& input : result.inputs) {
     steps += std::ssize(input.steps);
-    faulty += std::max<std::int64_t>(std::ssize(input.other_runs) - 1, 0);
-    for (const auto& step : input.steps) faulty += std::ssize(step.faults);
+    const auto has_run = [](const FaultOutcome& each) {
+      return each.state != "interrupted" && each.fault != "no fault";
+    };
+    faulty += std::ranges::count_if(input.other_runs, has_run);
+    for (const auto& step : input.steps) faulty += std::ranges::count_if(step.faults, has_run);
   }
   if (std::ranges::count(result.findings, "duplicated", &TestFinding::harm) > 0)
     result.remarks.push_back(format(R"(if a duplicate is intended, set check = "may repeat" in {})",

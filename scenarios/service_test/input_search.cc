@@ -136,6 +136,7 @@ class InputSearch {
     start_ = std::move(started.observation);
     bench_.file.plan.consumers.clear();
     for (const auto& [name, program] : start_.programs) {
+      if (program.is_generator()) turn_off(name);
       for (const auto& topic : program.fetched) {
         add_once(topics_, topic);
         bench_.file.plan.consumers.push_back(format("{}:{}", name, topic));
@@ -151,6 +152,12 @@ class InputSearch {
   }
 
  private:
+  // Its records would move the counters, and hide the steps of one input.
+  void turn_off(const std::string& generator) {
+    effects::named_table(bench_.file.additions, "program", generator)
+        .set("off", Value::of_boolean(true));
+  }
+
   void gather(const std::vector<Sample>& given) {
     std::vector<Sample> routes;
     auto own = workload_samples(bench_.scenario(), routes);
@@ -293,8 +300,7 @@ class InputSearch {
         if (!contains(program.produced, sample.topic) || !program.consumed.empty() ||
             !program.ports.empty())
           continue;
-        effects::named_table(bench_.file.additions, "program", name)
-            .set("off", Value::of_boolean(true));
+        turn_off(name);
       }
       choose(sample);
     }
@@ -359,9 +365,9 @@ class InputSearch {
       const auto name = text_at(table, "name");
       const auto& program = start_.programs[name];
       if (table.find("spare") != nullptr) continue;
-      if (!program.ports.empty() && lines.empty())
-        lines.push_back(format("  --sample \"curl localhost:{}/PATH --json '{{...}}'\"",
-                               program.ports.front()));
+      if (!program.ports.empty())
+        lines.push_back(format("  --sample \"curl localhost:{}/PATH --json '{{...}}'\"    # {}",
+                               program.ports.front(), name));
       const auto errors = errors_of(name, start_);
       if (program.ports.empty() && program.fetched.empty() && program.produced.empty())
         states.push_back(format("{} opens no port and reads no topic; {}", name,

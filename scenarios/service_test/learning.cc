@@ -213,6 +213,8 @@ class Learning {
   /// Those that show how far an input has come, or how often it was applied, and whether equal inputs give them equal values. Sets `earlier`.
   std::map<std::string, bool> telling_fields(const std::vector<Items>& all, Effect& effect) {
     std::map<std::string, bool> telling;
+    const bool has_status =
+        std::ranges::any_of(all.front().back()->now(), is_status, &Fields::value_type::first);
     for (const auto& [field, first] : all.front().back()->now()) {
       std::set<std::multiset<std::string>> outcomes;
       std::set<std::string> finals;
@@ -241,8 +243,9 @@ class Learning {
                     "(?i)count|total|sum|balance|amount|quantity|qty|stock|units|points|^value$");
       const bool is_sampled = has_match(effect.place, "^(redis|collection) ");
       if (has_changed) effect.earlier[field].assign(earlier.begin(), earlier.end());
-      if (has_changed || (is_stable && (is_status(field) || may_add_up || finals.size() > 1 ||
-                                        (is_sampled && first == "true"))))
+      if (has_changed ||
+          (is_stable && (is_status(field) || may_add_up || (finals.size() > 1 && !has_status) ||
+                         (is_sampled && first == "true"))))
         telling[field] = is_stable;
     }
     return telling;

@@ -1,6 +1,7 @@
 #include "scenarios/service_test/test_command.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <filesystem>
 #include <utility>
 
@@ -80,6 +81,20 @@ Result<std::string> scenario_path(const Settings& settings, const Catalog& catal
     return Error{ErrorCode::io_error, path + ": cannot be written"};
   print_error(format("Drafted {}\n", path));
   return path;
+}
+
+/// As the build commands would have done, in another shell.
+void activate_virtual_environment(const std::string& scenario) {
+  for (const auto* name : {".venv", "venv"}) {
+    const auto folder = fs::absolute(scenario).lexically_normal().parent_path() / name;
+    const char* path = std::getenv("PATH");
+    if (std::getenv("VIRTUAL_ENV") != nullptr || path == nullptr ||
+        !is_there(folder / "bin/python3"))
+      continue;
+    ::setenv("VIRTUAL_ENV", folder.c_str(), 1);
+    ::setenv("PATH", format("{}/bin:{}", folder.string(), path).c_str(), 1);
+    print_error(format("Using {0}; activate it before a replay: . {0}/bin/activate\n", name));
+  }
 }
 
 /// The file that the scenario names; empty if it names none.
@@ -195,6 +210,7 @@ int test_services(const Settings& settings, const Catalog& catalog) {
   }
   const auto path = scenario_path(settings, catalog);
   if (!path) return bad_input("test: " + path.error().message);
+  activate_virtual_environment(*path);
   TestResult result{.logquake = std::string(version()),
                     .scenario = *path,
                     .effects_file = named_effects_file(*path)};

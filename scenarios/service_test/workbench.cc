@@ -19,6 +19,20 @@
 
 namespace logquake::scenario::service_test {
 
+namespace {
+
+/// Most of a test's time would go into repeated start-ups and idle timers.
+void add_speed_defaults(Value& program) {
+  if (program.find("snapshot") == nullptr && program.find("spare") == nullptr)
+    program.set("snapshot", Value::of_boolean(true));
+  auto& environment =
+      program.find("env") != nullptr ? *program.find("env") : program.set("env", {});
+  if (environment.find("LOGQUAKE_TIMER_SLACK_MS") == nullptr)
+    environment.set("LOGQUAKE_TIMER_SLACK_MS", Value::of_text("50"));
+}
+
+}  // namespace
+
 Workbench::Workbench(const Scenario& scenario, WorkerPool::Options pool)
     : scenario_(scenario), pool_(pool), base_(scenario.document) {
   for (const auto* key :
@@ -52,6 +66,7 @@ Result<Scenario> Workbench::scenario_of(const Trial& trial) const {
   own.plan.consumers = file.plan.consumers;
   effects::apply_effects_file(own, document, problems);
   resolve_program_paths(document, scenario_.asked_for);
+  std::ranges::for_each(document.find("program")->elements(), add_speed_defaults);
   document.set("length", Value::of_text(logquake::to_text(trial.length)));
   document.set("strategy", Value::of_text(trial.strategy));
   if (!trial.faults.steps.empty())

@@ -144,7 +144,12 @@ class Comparison {
     std::int64_t unfinished = 0;
     std::string lack;
     for (const auto* item : state.items) {
-      if (item->place != effect.place || item->now().empty()) continue;
+      if (item->place != effect.place) continue;
+      if (item->now().empty()) {
+        if (lack.empty() && !item->place.starts_with("topic "))
+          lack = own + " was there and is gone";
+        continue;
+      }
       const auto field = differing_field(effect, *item);
       const auto value = item->value(field);
       const auto has_new_status = [&](const auto& each) {
@@ -202,7 +207,7 @@ class Comparison {
     if (state.missing.empty() || (!state.sent->is_acknowledged && state.present.empty())) return;
     auto deviation = state.missing.front();
     std::vector<std::string> lacks;
-    for (const auto& each : state.missing) lacks.push_back(each.text);
+    for (const auto& each : state.missing) add_once(lacks, each.text);
     deviation.text = joined(lacks, ", and ");
     deviation.lost_by = state.first(&Item::lost_by);
     deviation.was_redelivered =
@@ -254,6 +259,7 @@ class Comparison {
   void compare_counter(const Effect& counter) {
     double least = 0;
     double most = 0;
+    double of_failed = 0;  // the part that inputs owe which failed, but have their other effects
     const auto add = [&](double by, std::pair<bool, bool> share) {
       (by > 0 ? least : most) += share.first ? by : 0;
       (by > 0 ? most : least) += share.second ? by : 0;
@@ -269,8 +275,10 @@ class Comparison {
         if (effect.place == counter.place && effect.field == counter.field &&
             (!effect.is_counter() || !effect.is_checked()))
           return;
-        if (effect.is_counter() && effect.counter_name() == counter.counter_name())
-          add(effect.by, share_of(state, effect));
+        if (!effect.is_counter() || effect.counter_name() != counter.counter_name()) continue;
+        const auto share = share_of(state, effect);
+        add(effect.by, share);
+        if (share.first && !state.sent->is_acknowledged) of_failed += effect.by;
       }
     }
     const auto change = ownership_.change_of(counter);
@@ -278,6 +286,8 @@ class Comparison {
     if (std::abs(change - due) < std::abs(counter.by) / 4) return;
     auto kind = counter.check == Effect::Check::once ? Kind::duplicated : Kind::repeated;
     if ((change - due) / counter.by < 0) kind = lag.empty() ? Kind::lost : Kind::stuck;
+    if (kind == Kind::lost && (change - due + of_failed) / counter.by > -0.25)
+      kind = Kind::half_done;
     found_.push_back(
         {kind, 0, counter.place,
          format("{} changed by {} instead of {}{}", counter.counter_name(), amount_text(change),

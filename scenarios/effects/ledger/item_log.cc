@@ -79,8 +79,16 @@ void ItemLog::on_fact(const sim::TraceEvent& event, bool is_of_program) {
   const auto write_row = [&](const auto& change, const std::string& key, Fields fields) {
     const auto* server = ledger_->databases().find(event.node_name);
     if (server == nullptr || server->is_replica()) return;
-    auto& item = write(items_, table_place(ledger_->databases(), *server, change.table), key,
-                       std::move(fields));
+    const auto place = table_place(ledger_->databases(), *server, change.table);
+    // The table was dropped or truncated, and its serial ids start again.
+    if (const auto old = items_.find({place, key}); event.as<database::RowInserted>() != nullptr &&
+                                                    old != items_.end() &&
+                                                    !old->second.now().empty()) {
+      auto gone = items_.extract(old);
+      gone.key().second = gone.mapped().key = format("{} before {}", key, event.id.value());
+      items_.insert(std::move(gone));
+    }
+    auto& item = write(items_, place, key, std::move(fields));
     if (item.versions.size() == 1)
       item.transaction = format("{} {}", event.node_name, change.commit.value());
   };

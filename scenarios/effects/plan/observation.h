@@ -101,10 +101,14 @@ struct ProgramStart {
   std::map<std::uint16_t, std::string> openapi{};  // by port
   Duration session_timeout{};                      // zero without a group
   bool has_finished = false;                       // with exit code 0
+  std::int64_t sends = 0;
   std::map<std::string, std::string>
       logins{};  // of a Redis server: the passwords that it got, by user
   LOGQUAKE_FIELDS(ports, consumed, fetched, produced, unsupported, files, errors, failed_exits,
-                  last_line, openapi, session_timeout, has_finished, logins);
+                  last_line, openapi, session_timeout, has_finished, logins, sends);
+
+  /// It makes up records, and takes no input.
+  bool is_generator() const { return sends >= 10 && ports.empty() && consumed.empty(); }
 };
 
 struct Observation {

@@ -77,7 +77,14 @@ void InputClient::run() {
 
 void InputClient::explore() {
   auto& programs = context_.observation.programs;
-  node_.sleep_for(35s);  // many services sleep for 30 s, to let Kafka start
+  // Many services sleep for 30 s, to let Kafka start. That is not worth a thousand records a second.
+  wait_until(
+      [&] {
+        return now() > 5s && std::ranges::any_of(programs, [](const auto& each) {
+                 return each.second.sends > 1000;
+               });
+      },
+      35s);
   wait_until(
       [&programs] {
         return std::ranges::all_of(programs, [](const auto& each) {
