@@ -1,9 +1,10 @@
-"""Runs docs/your-program.md. Its `console programs` blocks need confluent-kafka, so readme_test.cc skips them."""
+"""Runs the tutorials on programs. Their `console programs` blocks need confluent-kafka; readme_test.cc skips them."""
 import pathlib
 import re
 import shlex
 import shutil
 
+import pytest
 from conftest import ROOT, Cli
 from examples import EXAMPLES
 
@@ -15,15 +16,17 @@ def without_numbers(text: str) -> str:
     return re.sub(r"s\b", "", re.sub(r"\d+(\.\d+)?(st|nd|rd|th|ms)?", "#", " ".join(text.split())))
 
 
-def test_commands_print_what_the_page_shows(cli: Cli, tmp_path: pathlib.Path) -> None:
+@pytest.mark.parametrize("name", ["test-your-service.md", "your-program.md"])
+def test_commands_print_what_the_page_shows(cli: Cli, tmp_path: pathlib.Path, name: str) -> None:
+    page = (ROOT / "docs" / name).read_text()
     shutil.copytree(ROOT / "examples/programs/python", tmp_path, dirs_exist_ok=True)
-    sessions = re.findall(r"```console programs\n\$ logquake (.*?)\n(.*?)```", PAGE, re.DOTALL)
-    assert len(sessions) == PAGE.count("\n$ ") > 0
+    sessions = re.findall(r"```console programs\n\$ logquake (.*?)\n(.*?)```", page, re.DOTALL)
+    assert len(sessions) == page.count("\n$ ") > 0
 
     for command, shown in sessions:
         command, _, code = command.partition("# exit code ")
         words = shlex.split(command)
-        jobs = ["--jobs", 1] if words[0] in ("hunt", "shrink") else []
+        jobs = ["--jobs", 1] if words[0] in ("hunt", "shrink", "test") else []
         printed = cli(*words, *jobs, code=int(code or 0)).stdout
         for line in shown.replace("…", "").splitlines():
             assert without_numbers(line) in without_numbers(printed), printed

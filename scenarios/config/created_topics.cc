@@ -76,7 +76,7 @@ void add_typed_topics(const ComposeService& service, std::vector<TopicDefinition
     const auto& line = match.groups[0];
     if (!has_match(line, "--create")) continue;
     const auto option = [&](std::string_view name) {
-      return captured(line, format(R"(--{}[= ](?!--)(\S+))", name));
+      return captured(line, format(R"(--{}[= ](?!--)(\S+?)[)&]*(?!\S))", name));
     };
     TopicDefinition topic{
         option("topic"), option("partitions"), option("replication-factor"), {}, at};

@@ -256,13 +256,12 @@ std::string Attacks::cure(const StepFault& fault, const Deviation& failure) cons
       (has_written || (was_executed && (step.kind == sql || step.kind == store))))
     return "the record came again, but an earlier write made it look done: mark it last, or in one "
            "transaction with the other writes (an outbox)";
-  const std::string send = step.kind == produce ? "await the send, and " : "";
   if (is_error && !follows(fault.step, commit))
-    return send +
-           "do not skip a record after an error: retry it or send it to a dead letter topic, and "
-           "commit later";
-  return send +
-         "commit later: commit the offset yourself, after the last write, and resume from it";
+    return format(
+        "{}do not skip a record after an error: retry it or send it to a dead letter topic, and "
+        "commit later",
+        step.kind == produce ? "await the send, and " : "");
+  return "commit later: commit the offset yourself, when the last write is acknowledged";
 }
 
 }  // namespace logquake::scenario::service_test

@@ -314,9 +314,40 @@ class InputSearch {
     auto variants = marked_variants(sample);
     for (int attempt = 0; attempt < 4 && !variants.empty(); ++attempt) try_variants(variants, best);
     if (best.first.empty()) return;
+    if (const auto other = with_consumed_topic(sample, best.first)) {
+      const auto known = chosen_.size();
+      choose(*other);
+      if (chosen_.size() > known) return;
+    }
     chosen_.push_back({best.second});
     if (!sample.is_request()) reached_.insert("topic " + sample.topic);
     for (const auto& [place, points] : best.first) reached_.insert(place);
+  }
+
+  /// For a request that names its topic, as POST /topics/{name} does, where no program reads the example's.
+  std::optional<Sample> with_consumed_topic(Sample sample, const Reach& reach) const {
+    const auto is_reached = [&](const std::string& topic) {
+      return reach.contains("topic " + topic) || reached_.contains("topic " + topic);
+    };
+    if (is_given_ || !sample.is_request() || topics_.empty() ||
+        std::ranges::any_of(topics_, is_reached))
+      return std::nullopt;
+    for (const auto& [place, points] : reach) {
+      if (!is_topic(place)) continue;
+      const auto pattern = format(R"((?:\w/|opic\w*(?:=|"\s*:\s*"))(\Q{}\E)(?![\w.-]))",
+                                  place.substr(place.find(' ') + 1));
+      for (auto* text : {&sample.path, &sample.body}) {
+        const auto found = config::all_matches(*text, pattern);
+        // In /api/orders, the word only happens to be the topic's name.
+        if (found.empty() ||
+            (found.back().groups[0][1] == '/' && !has_match(*text, R"(/1\b|opic|produce|publish)")))
+          continue;
+        const auto size = found.back().groups[1].size();
+        text->replace(found.back().end - size, size, topics_.front());
+        return sample;
+      }
+    }
+    return std::nullopt;
   }
 
   /// Sends each twice, because the second may collide with the first. Leaves those that are still untried.

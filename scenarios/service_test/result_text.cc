@@ -24,7 +24,8 @@ class Screen {
   }
 
   void add_list(const std::string& label, const std::vector<std::string>& lines) {
-    const auto shown = lines.size() - 1 <= most_ ? lines.size() : std::min(lines.size(), most_);
+    const auto most = std::max<std::size_t>(most_, 4) - 3;  // findings matter more
+    const auto shown = lines.size() - 1 <= most ? lines.size() : std::min(lines.size(), most);
     for (std::size_t at = 0; at < shown; ++at) add(label, lines[at]);
     if (shown < lines.size())
       add(label, format("{} more; see the page, or --full", lines.size() - shown));
@@ -88,7 +89,7 @@ std::string text_with(const TestResult& result, std::size_t columns, std::size_t
 
 std::string text_of(const TestResult& result, std::size_t columns, bool is_full) {
   auto text = text_with(result, columns, SIZE_MAX - 1);
-  for (std::size_t most = 6; !is_full && most > 0 && std::ranges::count(text, '\n') > 38; --most)
+  for (std::size_t most = 10; !is_full && most > 0 && std::ranges::count(text, '\n') > 38; --most)
     text = text_with(result, columns, most);
   return text;
 }

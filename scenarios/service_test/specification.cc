@@ -108,8 +108,10 @@ void report_unreached(const Workbench& bench, const std::vector<std::string>& re
                              config::replaced(consumer, ":", " does with topic ")));
   }
   const auto is_reached = [&reached](const auto& consumer) { return contains(reached, consumer); };
-  if (!lines.empty() && std::ranges::none_of(bench.file.plan.consumers, is_reached))
+  if (!lines.empty() && std::ranges::none_of(bench.file.plan.consumers, is_reached)) {
     result.doubts.push_back("it is not known " + lines.front());
+    lines.erase(lines.begin());
+  }
   result.not_checked.insert(result.not_checked.end(), lines.begin(), lines.end());
   for (const auto& program : effects::tables_at(bench.scenario().document, "program")) {
     const auto name = effects::text_at(program, "name");

@@ -267,15 +267,19 @@ class StartUpRepair {
           parse_number<std::uint64_t>(captured(name.substr(folder.size()), R"((\d+))")), name);
     });
     const auto before = additions_;
+    std::string refusal;
     for (const auto& names : {migrations, std::vector{first}}) {
       auto scripts = tables_at(named_table(additions_, "database", database), "scripts");
       const auto known = scripts.size();
       for (const auto& name : names) add_once(scripts, Value::of_text(name));
       named_table(additions_, "database", database).set("scripts", Value::of_list(scripts));
-      if (scripts.size() > known && bench_.scenario_of({}))
-        return say("the tables of " + joined(names));
+      const auto loaded = bench_.scenario_of({});
+      if (scripts.size() > known && loaded) return say("the tables of " + joined(names));
       additions_ = before;
+      if (!loaded) refusal = captured(loaded.error().message, R"(\.sql: (.*))");
     }
+    if (!refusal.empty())
+      say(format("no table of {}, because the simulated database refuses it: {}", first, refusal));
   }
 
   static constexpr std::string_view telemetry =

@@ -17,6 +17,7 @@
 #include "harness/run/failure.h"
 #include "harness/run/program_preflight.h"
 #include "harness/run/runner.h"
+#include "harness/scenario/covers_table.h"
 #include "reports/machine/junit_report.h"
 #include "reports/machine/markdown_summary.h"
 #include "reports/plain_text.h"
@@ -166,6 +167,11 @@ int test_with(Workbench& bench, TestResult result, const std::vector<Sample>& sa
   if (document.find("expect") != nullptr || document.find("fault") != nullptr)
     result.not_checked.emplace_back(
         "the scenario's own [[expect]] and [[fault]]: `hunt` uses them");
+  // The run has shown what `init` could not read about topics and clients, but not what does not run.
+  for (const auto& part : covers_of(bench.scenario()).left_out) {
+    if (config::has_match(part, R"(services?\b|\[\[program|connector)"))
+      result.not_checked.push_back(part);
+  }
   if (!inputs.empty())
     result.not_checked.emplace_back(
         "crashes of brokers and databases: `hunt` and `advise` try those");

@@ -26,13 +26,15 @@ bool is_earlier(const Effect& effect, const std::string& field, const std::strin
                            "wait.*|started|.*progress|processing|placed|submitted)$");
 }
 
-/// The first field that lacks its final value; empty if there is none.
+/// A field that lacks its final value, by preference one with a fixed value; empty if there is none.
 std::string differing_field(const Effect& effect, const Item& item) {
+  std::string unset;
   for (const auto& [field, wanted] : effect.with) {
     const auto value = item.value(field);
-    if (wanted == "*" ? is_earlier(effect, field, value) : value != wanted) return field;
+    if (wanted != "*" && value != wanted) return field;
+    if (wanted == "*" && is_earlier(effect, field, value)) unset = field;
   }
-  return {};
+  return unset;
 }
 
 bool is_multiple(const std::string& value, const std::string& unit) {
