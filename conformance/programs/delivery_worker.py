@@ -4,6 +4,7 @@ Without options it is correct: it retries an idempotent write, and then commits 
 """
 import functools
 import json
+import os
 import socket
 import sys
 import threading
@@ -128,5 +129,6 @@ def consume(topic: str, delay: float) -> None:
 
 
 if "retry-topic" in OPTIONS:
+    threading.excepthook = lambda _: os._exit(1)  # a commit fails after max.poll.interval.ms
     threading.Thread(target=consume, args=("orders-retry", 3), daemon=True).start()
 consume("orders", 0)

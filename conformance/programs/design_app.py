@@ -15,7 +15,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 from typing import Any
 
 import pymysql  # type: ignore[import-untyped]
-from confluent_kafka import (  # type: ignore[import-not-found]
+from confluent_kafka import (
     OFFSET_BEGINNING,
     Consumer,
     KafkaError,
@@ -24,7 +24,7 @@ from confluent_kafka import (  # type: ignore[import-not-found]
     Producer,
     TopicPartition,
 )
-from confluent_kafka.admin import AdminClient, NewTopic  # type: ignore[import-not-found]
+from confluent_kafka.admin import AdminClient, NewTopic
 
 BROKERS = {"bootstrap.servers": "kafka:9092", "log_level": 3}
 CALL_ERRORS = (OSError, http.client.HTTPException)

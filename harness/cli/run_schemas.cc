@@ -119,11 +119,11 @@ constexpr std::string_view test_schema = R"json({
             "faults": {"$ref": "#/$defs/runs"}}}}}}},
     "findings": {"type": "array", "items": {
       "type": "object",
-      "required": ["harm", "input", "place", "step", "fault", "state", "cure", "other_faults", "replay"],
+      "required": ["harm", "input", "place", "step", "fault", "state", "cure", "program", "other_faults", "replay"],
       "properties": {"harm": {"enum": ["lost", "half done", "duplicated", "stuck"]}, "input": {"type": "string"},
         "place": {"type": "string"}, "step": {"type": "integer", "description": "from 1; 0: at no single step"},
         "fault": {"type": "string"}, "state": {"type": "string"}, "cure": {"type": "string"},
-        "other_faults": {"$ref": "#/$defs/texts"}, "replay": {"type": "string"}}}},
+        "program": {"type": "string"}, "other_faults": {"$ref": "#/$defs/texts"}, "replay": {"type": "string"}}}},
     "remarks": {"$ref": "#/$defs/texts"}, "doubts": {"$ref": "#/$defs/texts"}, "not_checked": {"$ref": "#/$defs/texts"}
   },
   "$defs": {

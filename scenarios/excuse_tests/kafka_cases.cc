@@ -115,7 +115,7 @@ std::vector<ExcuseCase> kafka_cases() {
        })},
       {"kafka.unsynced-power-loss", {"kafka-unnoticed-restart"}, without<sim::NodeLostPower>()},
       {"kafka.lost-disk", {wiped_broker}, without<sim::NodeLostDisk>()},
-{"kafka.lost-segment",
+      {"kafka.lost-segment",
        {"groups-swarm", 57009589, {"swarm.group.0.chance=0/1"}},
        without<sim::NodeLostPower>()},
       {"kafka.unclean-election",

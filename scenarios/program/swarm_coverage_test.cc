@@ -51,6 +51,8 @@ std::map<std::string, std::string> exemptions() {
        "program.snapshot, program.spare, program.volumes, program.workdir, workload=http"},
       {"only programs call stubs or read these; conformance/programs tests them",
        "action=fail-http, stub.body, stub.delay, stub.headers, stub.idempotency_key, stub.name, "
+       "database.trust, effects.consumers, effects.every, effects.input, effects.malformed_topic, "
+       "effects.rounds, program.entrypoint, program.image, stub.protocol, "
        "stub.port, stub.route, stub.status, produce.avro_schema, produce.headers"},
       {"accepted and listed as left out, but not simulated",
        "/connection.restart.on.errors, /flush.max.retries, /table.naming.strategy, "

@@ -147,6 +147,18 @@ void add_program_errors(const std::vector<ProgramPlan>& programs, const ClusterS
     add([programs](auto& script, const auto& caller) { fail_calls(script, caller, programs); }, 8);
 }
 
+void add_store_errors(const std::vector<ProgramPlan>& programs, FaultTargets& targets) {
+  auto stores = programs;
+  std::erase_if(stores, [](const ProgramPlan& each) { return !each.is_spared; });
+  const auto write = [programs, stores](AttackScript& script) {
+    for (const auto& caller : programs) {
+      if (!caller.is_spared) fail_calls(script, caller, stores);
+    }
+    return Duration::zero();
+  };
+  if (!stores.empty()) targets.errors.push_back({write, 8});
+}
+
 void add_call_attack(const std::vector<ProgramPlan>& programs, FaultTargets& targets) {
   const auto write = [programs](AttackScript& script) {
     const auto downtime = script.span(200ms, 2s);

@@ -19,4 +19,7 @@ void add_program_errors(const std::vector<ProgramPlan>& programs, const ClusterS
 /// Kills a program between a call to a stub and the step that belongs to it, such as a commit.
 void add_call_attack(const std::vector<ProgramPlan>& programs, FaultTargets& targets);
 
+/// Faults spare a server such as Redis, but not the calls to it.
+void add_store_errors(const std::vector<ProgramPlan>& programs, FaultTargets& targets);
+
 }  // namespace logquake::scenario::traffic

@@ -96,7 +96,8 @@ class TrafficPart : public Part {
         plan_(plan),
         checked_by_output_(checked_by_output(root, programs_)),
         options_(catch_up_options(root)),
-        has_stubs_(root.find("stub") != nullptr) {}
+        has_stubs_(root.find("stub") != nullptr),
+        has_effects_(root.find("effects") != nullptr) {}
 
   Stage stage() const override { return Stage::programs; }
   bool add_workload(const std::string& /*type*/, TableReader& /*parameters*/) override {
@@ -123,6 +124,8 @@ class TrafficPart : public Part {
     if (has_traffic()) traffic::add_program_attacks(attacked, plan_.cluster, targets);
     traffic::add_program_errors(attacked, plan_.cluster, targets);
     if (has_stubs_) traffic::add_call_attack(attacked, targets);
+    // Other scenarios keep the fault plans of their stored seeds.
+    if (has_effects_) traffic::add_store_errors(programs_, targets);
   }
 
   // Only an upper bound: the world decides when to stop waiting.
@@ -151,6 +154,7 @@ class TrafficPart : public Part {
   std::set<std::string> checked_by_output_;
   traffic::CatchUp::Options options_;
   bool has_stubs_;
+  bool has_effects_;
 };
 
 }  // namespace

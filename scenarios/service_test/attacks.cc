@@ -15,7 +15,7 @@
 namespace logquake::scenario::service_test {
 namespace {
 
-constexpr Duration outage_length = 150s;  // above delivery.timeout.ms
+constexpr Duration outage_length = 310s;  // above max.poll.interval.ms, and ten attempts of 30 s
 constexpr Duration stall_length = 6s;     // above auto.commit.interval.ms
 constexpr Duration random_span = 8s;
 

@@ -177,14 +177,14 @@ class InputCampaign {
   }
 
   /// Of the finding that has the same bug; zero if there is none. Without a cure, any with that harm.
-  std::int64_t number_of(const Deviation& failure, const std::string& cure) const {
+  std::int64_t number_of(const Deviation& failure, const std::string& cure,
+                         const std::string& program = {}) const {
     const auto found = std::ranges::find_if(result_.findings, [&](const TestFinding& each) {
-      const bool is_same_place =
-          each.place == failure.place ||
-          (failure.kind == Harm::stuck && each.place.empty() == failure.place.empty());
-      return each.harm == name_of(failure.kind) &&
-             (cure.empty() ? is_same_place || failure.kind != Harm::duplicated
-                           : is_same_place && each.cure == cure);
+      if (each.harm != name_of(failure.kind)) return false;
+      // Each place needs a key of its own, or a mark. One swallowed error loses whatever comes after it.
+      if (failure.kind == Harm::duplicated) return each.place == failure.place;
+      return cure.empty() ||
+             (each.cure == cure && each.program == program && each.input == input_.title());
     });
     return found == result_.findings.end() ? 0 : found - result_.findings.begin() + 1;
   }
@@ -196,10 +196,11 @@ class InputCampaign {
     for (const auto& failure : failures_in(run)) {
       const auto cure = cure_for(failure);
       const std::string harm(name_of(failure.kind));
-      auto number = number_of(failure, cure);
+      const auto program = step > 0 ? tested_.steps[static_cast<std::size_t>(step) - 1].from : "";
+      auto number = number_of(failure, cure, program);
       if (number == 0) {
         result_.findings.push_back({harm, input_.title(), failure.place, step, fault, failure.text,
-                                    cure.empty() ? general_cure(failure.kind) : cure});
+                                    cure.empty() ? general_cure(failure.kind) : cure, program});
         examples_.push_back(trial);
         number = std::ssize(result_.findings);
       } else if (auto& known = result_.findings[static_cast<std::size_t>(number) - 1];

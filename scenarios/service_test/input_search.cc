@@ -142,6 +142,7 @@ class InputSearch {
         bench_.file.plan.consumers.push_back(format("{}:{}", name, topic));
       }
     }
+    std::ranges::sort(topics_);  // "orders" before "orders.dlq"
     gather(given);
     try_requests();
     try_records();
@@ -404,7 +405,8 @@ class InputSearch {
         states.push_back(format("{} opens no port and reads no topic; {}", name,
                                 errors.empty() ? "its last line: " + program.last_line : errors));
     }
-    if (!topics_.empty()) lines.push_back(format("  --sample '{}={{...}}'", topics_.front()));
+    for (std::size_t at = 0; at < std::min(topics_.size(), most_shown); ++at)
+      lines.push_back(format("  --sample '{}={{...}}'", topics_[at]));
     if (lines.empty()) return "no program takes an input\n" + joined(states, "\n");
     rejections_.resize(std::min(rejections_.size(), most_shown));
     states.insert(states.end(), rejections_.begin(), rejections_.end());

@@ -18,9 +18,10 @@ struct TestFinding {
   std::string fault{};
   std::string state{};
   std::string cure{};
+  std::string program{};  // whose step it is
   std::vector<std::string> other_faults{};
   std::string replay{};
-  LOGQUAKE_FIELDS(harm, input, place, step, fault, state, cure, other_faults, replay);
+  LOGQUAKE_FIELDS(harm, input, place, step, fault, state, cure, program, other_faults, replay);
 };
 
 struct FaultOutcome {

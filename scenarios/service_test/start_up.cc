@@ -37,8 +37,10 @@ constexpr std::string_view not_built =
     "file|"
     "ClassNotFound|prisma generate";
 
-/// A frontend or a one-off tool, by its name or command.
-bool is_auxiliary(const Value& program) {
+/// A frontend, a test or a one-off tool, by its name, folder or command.
+bool is_auxiliary(const Value& program, const Workbench& bench) {
+  const auto folder = config::replaced(text_at(program, "directory"), bench.folder(), "");
+  if (has_match(folder, R"((?i)[/_-](tests?|e2e|bench(marks?)?|examples?|tools)$)")) return true;
   const auto name = text_at(program, "name");
   return !has_match(name, "(?i)consum|worker|service|api|backend|server|relay|process") &&
          (has_match(
@@ -56,8 +58,9 @@ void turn_off(Workbench& bench, const std::string& name, const std::string& why)
 }
 
 bool has_other_tested_program(const Workbench& bench, const std::string& name) {
-  return std::ranges::any_of(tables_at(bench.document(), "program"), [&name](const Value& each) {
-    return text_at(each, "name") != name && each.find("spare") == nullptr && !is_auxiliary(each);
+  return std::ranges::any_of(tables_at(bench.document(), "program"), [&](const Value& each) {
+    return text_at(each, "name") != name && each.find("spare") == nullptr &&
+           !is_auxiliary(each, bench);
   });
 }
 
@@ -70,7 +73,7 @@ bool turn_off_culprit(Workbench& bench, const TrialResult& result) {
     if (text_at(program, "name") != name ||
         (program.find("spare") != nullptr && !name.starts_with("migrate")) ||
         !has_other_tested_program(bench, name) ||
-        (has_match(why, not_built) && !is_auxiliary(program)))
+        (has_match(why, not_built) && !is_auxiliary(program, bench)))
       continue;
     turn_off(bench, name, why);
     return true;
@@ -102,7 +105,8 @@ std::string launch_advice(Workbench& bench) {
   for (const auto& program : tables_at(bench.document(), "program")) {
     const auto name = text_at(program, "name");
     const auto why = captured(text, format(R"(program \Q{}\E: (.*))", name));
-    if (why.empty() || !is_auxiliary(program) || !has_other_tested_program(bench, name)) continue;
+    if (why.empty() || !is_auxiliary(program, bench) || !has_other_tested_program(bench, name))
+      continue;
     turn_off(bench, name, why);
     return launch_advice(bench);
   }
@@ -128,7 +132,7 @@ void report_broken_programs(const Workbench& bench, TestResult& result) {
                   [&subject](const auto& each) { return each.starts_with(subject); });
     const auto line =
         format("{}it is turned off, because it does not start: {}", subject, text_at(added, "why"));
-    if (is_auxiliary(program)) {
+    if (is_auxiliary(program, bench)) {
       result.not_checked.push_back(line);
     } else {
       result.doubts.insert(

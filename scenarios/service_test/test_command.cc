@@ -169,7 +169,7 @@ int test_with(Workbench& bench, TestResult result, const std::vector<Sample>& sa
         "the scenario's own [[expect]] and [[fault]]: `hunt` uses them");
   // The run has shown what `init` could not read about topics and clients, but not what does not run.
   for (const auto& part : covers_of(bench.scenario()).left_out) {
-    if (config::has_match(part, R"(services?\b|\[\[program|connector)"))
+    if (config::has_match(part, R"(^(?!.*: not read)(.* )?(services?[ :]|\[\[program|connector))"))
       result.not_checked.push_back(part);
   }
   if (!inputs.empty())

@@ -102,13 +102,16 @@ struct ProgramStart {
   Duration session_timeout{};                      // zero without a group
   bool has_finished = false;                       // with exit code 0
   std::int64_t sends = 0;
+  std::int64_t lines = 0;
   std::map<std::string, std::string>
       logins{};  // of a Redis server: the passwords that it got, by user
   LOGQUAKE_FIELDS(ports, consumed, fetched, produced, unsupported, files, errors, failed_exits,
-                  last_line, openapi, session_timeout, has_finished, logins, sends);
+                  last_line, openapi, session_timeout, has_finished, logins, sends, lines);
 
-  /// It makes up records, and takes no input.
-  bool is_generator() const { return sends >= 10 && ports.empty() && consumed.empty(); }
+  /// It takes no input, and makes up records, or prints a menu for ever because nobody types.
+  bool is_generator() const {
+    return (sends >= 10 || lines >= 20'000) && ports.empty() && consumed.empty();
+  }
 };
 
 struct Observation {

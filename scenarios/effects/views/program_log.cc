@@ -100,6 +100,7 @@ void ProgramLog::note_start(const sim::TraceEvent& event, Duration at, ProgramSt
     if (!is_tested(event.node_name) || output->line.starts_with('\t') ||
         output->line.starts_with("  "))
       return;
+    ++program.lines;
     program.last_line = without_colours(output->line);
     if (config::has_match(
             program.last_line,

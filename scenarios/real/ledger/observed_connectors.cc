@@ -8,6 +8,7 @@
 #include "models/connect/plugins/unmodelled.h"
 #include "models/connect/registry/schema_registry.h"
 #include "scenarios/real/ledger/source_records.h"
+#include "sim/injector.h"
 
 namespace logquake::scenario::real {
 namespace {
