@@ -250,8 +250,10 @@ void conclude(TestResult& result) {
   if (std::ranges::count(result.findings, "duplicated", &TestFinding::harm) > 0)
     result.remarks.push_back(format(R"(if a duplicate is intended, set check = "may repeat" in {})",
                                     result.effects_file));
-  const auto effort = format("{} with faults, over {}", report::counted(faulty, "run"),
-                             report::counted(steps, "step"));
+  const auto effort = faulty == 0
+                          ? "the run without faults"
+                          : format("{} with faults, over {}", report::counted(faulty, "run"),
+                                   report::counted(steps, "step"));
   std::vector<std::string> harms;
   for (const auto& finding : result.findings) add_once(harms, finding.harm);
   if (result.verdict == report::Verdict::nondeterministic) {

@@ -131,6 +131,7 @@ class InputSearch {
 
   FoundInputs run(const std::vector<Sample>& given) && {
     auto started = run_with_repairs(bench_, {}, "starting the programs");
+    if (started.doubt == "interrupted") return {.problem = started.doubt};
     if (!started.doubt.empty() || !started.violation.empty())
       return {.problem = "the programs do not start: " + started.violation + started.doubt};
     start_ = std::move(started.observation);

@@ -211,7 +211,7 @@ int test_services(const Settings& settings, const Catalog& catalog) {
   std::vector<Sample> samples;
   for (const auto& text : settings.samples) {
     const auto read = samples_in_argument(text);
-    if (!read) return bad_input("--sample: " + read.error().message);
+    if (!read) return bad_input("test: " + read.error().message);
     samples.insert(samples.end(), read->begin(), read->end());
   }
   const auto path = scenario_path(settings, catalog);

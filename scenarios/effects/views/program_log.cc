@@ -84,7 +84,7 @@ void ProgramLog::note_start(const sim::TraceEvent& event, Duration at, ProgramSt
     add_once(program.consumed, std::string(topic_part(fetch->partition)));
     add_once(program.fetched, std::string(topic_part(fetch->partition)));
   } else if (const auto* produce = event.as<traffic::ProduceSent>()) {
-    ++program.sends;
+    program.sends += produce->records;
     add_once(program.produced, std::string(topic_part(produce->partition)));
   } else if (const auto* unsupported = event.as<ProgramUnsupported>()) {
     const auto is_tolerated = [unsupported](const auto& part) {
