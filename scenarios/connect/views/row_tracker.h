@@ -174,7 +174,7 @@ class RowTracker {
   /// Whether a query that saw the commit returned the row as it is now.
   bool is_latest(const SourceRow& row, std::int64_t seen_commit) const;
   void note_query(const connect::QueryStarted& query);
-  void note_read(const connect::RecordRead& read);
+  void note_read(const connect::RecordRead& read, sim::EventId fact);
   void note_produced(const connect::RecordProduced& produced, sim::EventId fact);
   void note_resumed(const connect::SourceOffsetLoaded& loaded);
   void note_skipped(const connect::SourceRecordSkipped& skipped);
@@ -232,6 +232,7 @@ class RowTracker {
     struct Row {
       std::string key;
       std::int64_t seen_commit = 0;  // the last that the query saw
+      sim::EventId read{};
     };
     std::int64_t number = 0;
     std::list<Row> rows{};  // mostly one, for which a deque allocates 576 bytes

@@ -32,7 +32,7 @@ std::optional<std::string> column_of_record(const Record& record, const std::str
 
 void RowTracker::on_connect_fact(const sim::TraceEvent& event) {
   if (const auto* read = event.as<connect::RecordRead>()) {
-    if (is_carrier(read->connector)) note_read(*read);
+    if (is_carrier(read->connector)) note_read(*read, event.id);
   } else if (const auto* produced = event.as<connect::RecordProduced>()) {
     if (is_carrier(produced->connector)) note_produced(*produced, event.id);
   } else if (const auto* acknowledged = event.as<kafka::ProduceAcknowledged>()) {
@@ -89,7 +89,7 @@ void RowTracker::note_query(const connect::QueryStarted& query) {
   }
 }
 
-LOGQUAKE_HOT void RowTracker::note_read(const connect::RecordRead& read) {
+LOGQUAKE_HOT void RowTracker::note_read(const connect::RecordRead& read, sim::EventId fact) {
   const auto& partition = read.source_partition;
   if (partition != own_partition_) {
     // {"table":"users"}, or {"protocol":"1","table":"mydb.users"}, or {"query":"query"}.
@@ -110,6 +110,7 @@ LOGQUAKE_HOT void RowTracker::note_read(const connect::RecordRead& read) {
   auto& rows = reading.rows;
   if (rows.empty() || rows.back().key != *key) rows.push_back({*key, 0});
   rows.back().seen_commit = seen_commit_;
+  rows.back().read = fact;
   if (const auto row = source_.find(*key); row != source_.end()) {
     ++row->second.unanswered;
     row->second.is_read = row->second.is_read || is_latest(row->second, seen_commit_);
@@ -127,8 +128,11 @@ LOGQUAKE_HOT void RowTracker::note_produced(const connect::RecordProduced& produ
   if (!is_partition_of(produced.partition, topic_))
     topic_ = topic_of(produced.partition);  // routed
   auto& rows = read->second.rows;
-  const auto found = rows.front();
-  if (rows.size() > 1) rows.pop_front();
+  // Rows with one timestamp share a source offset, and two partitions acknowledge them in any order.
+  auto own = std::ranges::find(rows, produced.read, &Reading::Row::read);
+  if (own == rows.end()) own = rows.begin();
+  const auto found = *own;
+  if (rows.size() > 1) rows.erase(own);
   const auto row = source_.find(found.key);
   if (row == source_.end()) return;
   --row->second.unanswered;
