@@ -1,6 +1,7 @@
 // Settings with the file and line that each came from. Internal, as is this whole folder.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -21,11 +22,22 @@ struct Location {
 };
 Location location_in(const PlacedText& text, std::size_t offset = 0);
 
+/// How well a reader knows a value. A setting that is absent has no `Setting` at all.
+enum class Certainty : std::uint8_t {
+  proven,
+  one_of_several,  // `alternatives` has every candidate
+  not_understood,  // it is set, or may be, but the value cannot be read
+};
+
 struct Setting {
   std::string name;
   std::string value;
   Location at;
   std::string unresolved;  // a variable in the value that no file defines
+  /// The import makes a gap of each setting that is not proven, and chooses the value for the run.
+  Certainty certainty = Certainty::proven;
+  std::vector<std::string> alternatives{};
+  std::string doubt{};  // why it is not proven: "it comes from settings.lookup()"
 };
 
 /// In the order of first definition. A later definition replaces the value.

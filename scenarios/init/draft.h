@@ -15,6 +15,15 @@ namespace logquake::scenario::init {
 std::string toml_text(const std::string& text);
 std::string toml_list(const std::vector<std::string>& texts);
 
+/// Other values that one key of a table may have. Hunts run them, and ask if the verdict differs.
+struct DraftAlternatives {
+  std::string key;  // as for --set, within the table: "library", or "properties/acks"
+  std::vector<std::string> values;
+  std::string text;  // the gap: "FILE:LINE: what is not known"
+
+  bool operator==(const DraftAlternatives&) const = default;
+};
+
 struct DraftTable {
   std::string header;  // "[[connector]]"
   std::string comment;
@@ -26,6 +35,7 @@ struct DraftTable {
   std::map<std::string, std::string> overrides{};  // the setting that a guess is about
 
   std::vector<std::string> variables{};
+  std::vector<DraftAlternatives> alternatives{};
 
   /// Adds "name=value" or "-name", and the reason to the guesses.
   void override_with(const std::string& line, const std::string& why);

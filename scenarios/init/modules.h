@@ -10,6 +10,7 @@ struct ClientFiles {
   std::string library;
   std::vector<std::string> parts{};
   std::set<std::string> variables{};
+  std::vector<DraftAlternatives> alternatives{};
 
   bool operator==(const ClientFiles&) const = default;
 };
