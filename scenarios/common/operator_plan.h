@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
@@ -42,6 +43,8 @@ struct OperatorPlan {
   std::vector<std::string> names;       // of the connectors, in the same order
   bool restarts_failed = true;
   std::set<std::string> steered{};  // connectors that somebody else changes or deletes
+  /// The groups that have committed offsets before the run starts, with their topics.
+  std::map<std::string, std::set<std::string>> known_groups{};
 };
 
 struct OperatorProgress {

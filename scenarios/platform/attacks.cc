@@ -30,20 +30,13 @@ std::set<std::string> node_groups(const FaultTargets& targets) {
 
 /// How long the controller may take to notice a dead broker.
 Duration broker_failure_detection(const ClusterSettings& cluster) {
-  const auto timeout_in = [](const std::string& properties, Duration otherwise) -> Duration {
-    const auto ms = number_value<std::int32_t>(
-        read_properties(properties).values()["zookeeper.session.timeout.ms"]);
-    return ms ? Duration(*ms * 1ms) : otherwise;
-  };
   const auto config = broker_config_of(cluster);
   if (cluster.release.features.kraft) {
     const auto times = config ? config->kraft : kafka::KraftConfig{};
     // If the broker was the active controller too, its session begins anew after the election.
     return times.session_timeout * 9 / 8 + times.fetch_timeout + 2 * times.election_timeout;
   }
-  auto timeout = (config ? *config : kafka::BrokerConfig()).zookeeper_session_timeout;
-  for (const auto& [broker, own] : cluster.own_broker_properties)
-    timeout = std::max(timeout, timeout_in(own, timeout));
+  const auto timeout = (config ? *config : kafka::BrokerConfig()).zookeeper_session_timeout;
   constexpr Duration tick = 3s;  // Z-TM-1: sessions last two ticks or more, and end on a tick
   return std::max(timeout, 2 * tick) + tick;
 }

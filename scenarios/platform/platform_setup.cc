@@ -28,7 +28,7 @@ bool can_run(const SharedSetup& setup, const std::string& checker) {
 
 PlatformSetup::PlatformSetup(Systems systems, TableReader& root) : systems_(std::move(systems)) {
   shared_->databases = std::make_shared<DatabaseTrial>();
-  shared_->doors = [&cluster = plan().cluster] { return doors_of(Cluster(cluster)); };
+  shared_->doors = [&planned = plan()] { return doors_of(planned); };
   shared_->store_worlds = store_worlds_of(*systems_);
   for (const auto& system : *systems_) shared_->parts.push_back(system.read(root, *shared_));
   refuse_equal_names(root);
@@ -141,7 +141,7 @@ FaultTargets PlatformSetup::targets() const {
   return targets;
 }
 
-std::vector<Door> PlatformSetup::doors() const { return doors_of(Cluster(plan().cluster)); }
+std::vector<Door> PlatformSetup::doors() const { return doors_of(plan()); }
 
 std::unique_ptr<World> PlatformSetup::build(sim::Simulation& simulation) const {
   shared_->databases = std::make_shared<DatabaseTrial>();

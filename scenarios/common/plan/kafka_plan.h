@@ -13,6 +13,7 @@
 #include "scenarios/common/plan/connect_plan.h"
 #include "scenarios/common/plan/database_plan.h"
 #include "scenarios/common/plan/leads_to.h"
+#include "sim/base/properties_text.h"
 
 namespace logquake::scenario {
 
@@ -59,6 +60,20 @@ struct KafkaPlan {
   std::map<std::string, std::string> broker_settings{};
   std::map<std::string, std::string> worker_settings{};
   std::optional<connect::WorkerConfig> worker{};  // nothing without [connect], or if it is invalid
+  PropertiesText broker_text{};
+  std::map<int, PropertiesText> own_broker_texts{};  // by the broker's number
+  std::map<int, std::string> broker_tables{};        // likewise: "broker.0"
+  PropertiesText worker_text{};
+  std::map<std::string, std::string>
+      effective_worker_settings{};  // with those of Kafka's sample file
+
+  /// The shared settings, followed by that broker's own.
+  PropertiesText properties_of_broker(int number) const {
+    auto all = broker_text;
+    if (const auto own = own_broker_texts.find(number); own != own_broker_texts.end())
+      all.entries.insert(all.entries.end(), own->second.entries.begin(), own->second.entries.end());
+    return all;
+  }
 
   /// Whether curl keeps that connector from doing what the scenario has set it up for.
   bool is_taken_over(const std::string& connector) const {

@@ -100,7 +100,8 @@ void read_connect(TableReader& root, KafkaPlan& plan) {
   for (const auto* key : {"runtime", "plugins"}) table->know(key);  // read by scenarios/real
   // A real worker judges its own settings, and those of its connectors.
   const bool is_real = runs_real_code(root.table_value(), "connect");
-  const auto parsed = read_properties(properties.text);
+  plan.worker_text = read_properties(properties.text);
+  const auto& parsed = plan.worker_text;
   if (!is_real)
     report_settings(*table, "properties", UnknownSetting::is_told,
                     connect::check_worker_settings(parsed));
@@ -125,8 +126,9 @@ void read_connect(TableReader& root, KafkaPlan& plan) {
   plan.operations.restarts_failed = table->boolean("restarts_failed", true);
   if (plan.cluster.brokers == 0) root.fail("connect", "Connect needs a [cluster]");
   plan.operations.connect = Cluster(plan.cluster).connect_address();
-  const auto worker =
-      connect::WorkerConfig::from(Cluster(plan.cluster).worker_settings().properties);
+  const auto effective = Cluster(plan.cluster).worker_settings().properties;
+  plan.effective_worker_settings = read_properties(effective).values();
+  const auto worker = connect::WorkerConfig::from(effective);
   if (worker) plan.worker = *worker;
   if (worker && worker->has_transactional_leader && !plan.cluster.standalone_connectors)
     require_transaction_log(*table, plan.cluster);

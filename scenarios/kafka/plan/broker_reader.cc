@@ -47,8 +47,9 @@ std::vector<std::string> without_rack(const ClusterSettings& cluster,
 void read_racks(TableReader& cluster, KafkaPlan& plan) {
   const auto racks = cluster.integer("racks", 0, 0, most_brokers);
   for (int number = 1; racks > 0 && number <= plan.cluster.brokers; ++number) {
-    plan.cluster.own_broker_properties[number] =
-        format("broker.rack=rack-{}\n", (number - 1) % racks + 1);
+    const auto rack = format("rack-{}", (number - 1) % racks + 1);
+    plan.cluster.own_broker_properties[number] = format("broker.rack={}\n", rack);
+    plan.own_broker_texts[number].entries.push_back({"broker.rack", rack});
   }
 }
 
@@ -70,6 +71,8 @@ void read_brokers(TableReader& root, KafkaPlan& plan) {
                               cluster.brokers));
     const auto own = read_own_settings(table, shared ? *shared : kafka::BrokerConfig{},
                                        cluster.own_broker_properties[number]);
+    std::ranges::copy(own.entries, std::back_inserter(plan.own_broker_texts[number].entries));
+    plan.broker_tables[number] = table.path();
     if (own.find("broker.rack") != nullptr) with_rack.insert(number);
   }
   const auto homeless = without_rack(cluster, with_rack);

@@ -9,9 +9,9 @@ namespace logquake::scenario {
 
 kafka::Config read_client_settings(TableReader& parameters, const ClusterSettings& cluster,
                                    const ClientCheck& check, const kafka::Config& given,
-                                   std::string_view key) {
+                                   std::string_view key, const PropertiesText* known) {
   const auto text = settings_text(parameters, key);
-  const auto parsed = read_properties(text.text);
+  const auto parsed = known != nullptr ? *known : read_properties(text.text);
   const auto report = check(parsed, given);
   report_settings(parameters, key, UnknownSetting::is_told, report);
   kafka::Config config(report.settings.begin(), report.settings.end());
@@ -49,7 +49,8 @@ kafka::Config read_producer(TableReader& parameters, const ClusterSettings& clus
                             const ClientProfile* profile) {
   auto own = profile != nullptr ? *profile : java_client(cluster.release);
   auto& defaults = own.producer_defaults;
-  auto written = read_properties(settings_text(parameters, key).text).values();
+  const auto parsed = read_properties(settings_text(parameters, key).text);
+  auto written = parsed.values();
   if (written.contains("transactional.id") ||
       boolean_value(written["enable.idempotence"]) == true) {
     if (!own.chosen.has_idempotence)
@@ -64,11 +65,12 @@ kafka::Config read_producer(TableReader& parameters, const ClusterSettings& clus
       limit && *limit < 60'000 && !own.chosen.is_java)
     defaults["request.timeout.ms"] = std::to_string(*limit / 2);
   return read_client_settings(parameters, cluster, kafka::check_producer_settings,
-                              with_defaults(std::move(given), defaults), key);
+                              with_defaults(std::move(given), defaults), key, &parsed);
 }
 
 kafka::Config read_consumer(TableReader& parameters, const ClusterSettings& cluster,
-                            kafka::Config given, const ClientProfile* profile) {
+                            kafka::Config given, const ClientProfile* profile,
+                            const PropertiesText* known) {
   const auto own = profile != nullptr ? *profile : java_client(cluster.release);
   const auto check = [&own](PropertiesText text, const kafka::Config& defaults) {
     // The workload reads it.
@@ -78,7 +80,8 @@ kafka::Config read_consumer(TableReader& parameters, const ClusterSettings& clus
     return kafka::check_consumer_settings(text, defaults);
   };
   return read_client_settings(parameters, cluster, check,
-                              with_defaults(std::move(given), own.consumer_defaults));
+                              with_defaults(std::move(given), own.consumer_defaults), "properties",
+                              known);
 }
 
 }  // namespace logquake::scenario

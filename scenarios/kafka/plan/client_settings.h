@@ -17,10 +17,11 @@ using ClientCheck =
     std::function<SettingsReport(const PropertiesText& text, const kafka::Config& given)>;
 
 /// Reads the key `properties`; what is missing there is as `given`, and the servers are the
-/// scenario's own.
+/// scenario's own. `known` is that text, if the caller has parsed it.
 kafka::Config read_client_settings(TableReader& parameters, const ClusterSettings& cluster,
                                    const ClientCheck& check, const kafka::Config& given,
-                                   std::string_view key = "properties");
+                                   std::string_view key = "properties",
+                                   const PropertiesText* known = nullptr);
 
 /// Reads the key `library`.
 ClientProfile read_profile(TableReader& parameters, const ClusterSettings& cluster);
@@ -30,7 +31,8 @@ kafka::Config read_producer(TableReader& parameters, const ClusterSettings& clus
                             kafka::Config given = {}, std::string_view key = "properties",
                             const ClientProfile* profile = nullptr);
 kafka::Config read_consumer(TableReader& parameters, const ClusterSettings& cluster,
-                            kafka::Config given, const ClientProfile* profile = nullptr);
+                            kafka::Config given, const ClientProfile* profile = nullptr,
+                            const PropertiesText* known = nullptr);
 
 /// Adds the defaults of a profile.
 inline kafka::Config with_defaults(kafka::Config given,

@@ -59,7 +59,8 @@ void read_cluster(TableReader& root, KafkaPlan& plan) {
     table->know(key);  // read by scenarios/real
   plan.sends_bytes = table->boolean("as_bytes", false);
   cluster.broker_properties = settings_text(*table, "properties").text;
-  const auto parsed = read_properties(cluster.broker_properties);
+  plan.broker_text = read_properties(cluster.broker_properties);
+  const auto& parsed = plan.broker_text;
   read_release(*table, parsed, cluster);
   plan.operations.brokers = cluster.brokers;
   plan.is_administered = table->boolean("administered", false);

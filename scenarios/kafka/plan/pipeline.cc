@@ -127,6 +127,12 @@ void describe_topics(const KafkaPlan& plan, Pipeline& pipeline) {
       {"cluster",
        {{{"cluster", "properties"}},
         with_values(typed_settings(kafka::broker_settings()), plan.broker_settings)}});
+  for (const auto& [number, table] : plan.broker_tables) {
+    auto own = with_values(typed_settings(kafka::broker_settings()),
+                           plan.own_broker_texts.at(number).values());
+    std::erase_if(own, [](const TypedSetting& each) { return each.value.empty(); });
+    pipeline.hosts.insert({"cluster", {{{table, "properties"}}, std::move(own)}});
+  }
   if (const auto servers = zookeeper::parse_zoo_cfg(plan.cluster.zoo_cfg);
       servers && !plan.cluster.release.features.kraft)
     pipeline.hosts.insert({"cluster", {{{"cluster", "zoo_cfg"}}, typed_zoo_cfg(*servers)}});

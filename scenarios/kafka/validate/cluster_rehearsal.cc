@@ -31,12 +31,12 @@ std::string too_many_replicas(int replicas, int brokers) {
 
 /// Adds the problem where the properties of a table have the setting; where they do not, at the
 /// table's `key`.
-void fail_setting(const Value& table, Container container, std::string_view setting,
-                  std::string_view key, const std::string& why, Problems& problems) {
+void fail_setting(const Value& table, Container container, const PropertiesText& read,
+                  std::string_view setting, std::string_view key, const std::string& why,
+                  Problems& problems) {
   const auto* properties = table.find("properties");
   if (properties != nullptr && properties->is(Value::Kind::text)) {
     const auto text = without_variables(placed(*properties), container);
-    const auto read = read_properties(text.text);
     if (const auto* entry = read.find(setting); entry != nullptr)
       return text.add_problem(problems, entry->value_place.offset, why);
   }
@@ -52,7 +52,7 @@ void rehearse_groups(const KafkaPlan& plan, const kafka::BrokerConfig& config, c
                   [](const auto& body) { return body.find("Sink") != std::string::npos; });
   if (replicas <= plan.cluster.brokers || (plan.consume.empty() && !has_sink)) return;
   fail_setting(
-      cluster, Container::broker, setting, "brokers",
+      cluster, Container::broker, plan.broker_text, setting, "brokers",
       format("cluster: no consumer group will ever start: {} for __consumer_offsets; set {}={} in "
              "the cluster's properties",
              too_many_replicas(replicas, plan.cluster.brokers), setting, plan.cluster.brokers),
@@ -72,7 +72,7 @@ void rehearse_transactions(const KafkaPlan& plan, const kafka::BrokerConfig& con
                         });
   if (!are_used || replicas <= plan.cluster.brokers) return;
   fail_setting(
-      cluster, Container::broker, setting, "brokers",
+      cluster, Container::broker, plan.broker_text, setting, "brokers",
       format("cluster: no transaction will ever start: {} for __transaction_state; set {}={} in "
              "the cluster's properties",
              too_many_replicas(replicas, plan.cluster.brokers), setting, plan.cluster.brokers),
@@ -86,7 +86,7 @@ void rehearse_worker(const KafkaPlan& plan, const Value& connect, Problems& prob
     const auto replicas =
         number_value<std::int16_t>(connect::setting_in(plan.worker_settings, setting));
     if (!replicas || *replicas <= plan.cluster.brokers) continue;
-    fail_setting(connect, Container::worker, setting, "properties",
+    fail_setting(connect, Container::worker, plan.worker_text, setting, "properties",
                  format("connect.properties: {}: {}", setting,
                         too_many_replicas(*replicas, plan.cluster.brokers)),
                  problems);

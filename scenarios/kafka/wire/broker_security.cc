@@ -6,9 +6,9 @@
 
 namespace logquake::scenario {
 
-BrokerSecurity::BrokerSecurity(std::string_view properties,
+BrokerSecurity::BrokerSecurity(const PropertiesText& properties,
                                std::shared_ptr<ClusterSecurity> cluster)
-    : config_(kafka::read_security(read_properties(properties))), cluster_(std::move(cluster)) {
+    : config_(kafka::read_security(properties)), cluster_(std::move(cluster)) {
   for (const auto& [name, users] : config_.mechanisms) {
     const auto mechanism = kafka::scram_mechanism(name);
     if (mechanism == kafka::ScramMechanism::unknown) continue;

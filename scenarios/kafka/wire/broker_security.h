@@ -19,7 +19,7 @@ struct ClusterSecurity {
 class BrokerSecurity {
  public:
   /// Adds the SCRAM users of the broker's `properties` to `cluster`.
-  BrokerSecurity(std::string_view properties, std::shared_ptr<ClusterSecurity> cluster);
+  BrokerSecurity(const PropertiesText& properties, std::shared_ptr<ClusterSecurity> cluster);
 
   const kafka::SecurityConfig& config() const { return config_; }
   /// For a new connection. This object must outlive it.

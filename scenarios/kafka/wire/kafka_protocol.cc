@@ -280,7 +280,8 @@ std::unique_ptr<Interpreter> kafka_interpreter(Advertise advertise) {
 
 std::unique_ptr<Interpreter> kafka_interpreter_for(kafka::Release release, Advertise advertise) {
   return secured_kafka_interpreter(
-      std::move(release), std::make_shared<BrokerSecurity>("", std::make_shared<ClusterSecurity>()),
+      std::move(release),
+      std::make_shared<BrokerSecurity>(PropertiesText(), std::make_shared<ClusterSecurity>()),
       std::move(advertise));
 }
 

@@ -36,6 +36,9 @@ std::vector<KeyChoice> consume_keys() {
                    "how long a member stays before a new one replaces it; 0: forever"),
       boolean_key("awaited", true,
                   "whether the run waits at the end until the group's consumer lag is 0"),
+      boolean_key(
+          "has_offsets", false,
+          "whether the group has run before: its topics exist, and it has committed offset 0"),
       text_key("to", "", "a topic to which each record is copied before its offset is committed"),
       file_key("producer_properties",
                "producer.properties for `to`. With a `transactional.id`, to which each member "
@@ -132,8 +135,14 @@ void read_group(TableReader& parameters, KafkaPlan& plan, DatabaseUsers&) {
   auto profile = read_profile(parameters, plan.cluster);
   profile.consumer_defaults.try_emplace("auto.offset.reset", "earliest");
   workload.library = parameters.text("library");
-  workload.config = read_consumer(parameters, plan.cluster, {{"group.id", name}}, &profile);
+  workload.config =
+      read_consumer(parameters, plan.cluster, {{"group.id", name}}, &profile, &properties);
   name_matched_topics(parameters, plan, workload);
+  if (parameters.boolean("has_offsets", false)) {
+    for (const auto& topic : workload.topics) {
+      if (!topic.starts_with('^')) plan.operations.known_groups[name].insert(topic);
+    }
+  }
   read_copying(parameters, plan.cluster, profile, workload);
   apply_commit_behaviour(parameters, profile, properties, workload);
   if (group.members > 1 && workload.config.contains("group.instance.id")) {

@@ -14,12 +14,9 @@
 namespace logquake::scenario {
 namespace {
 
-Door kafka_door(const sim::Address& broker, int number, const ClusterSettings& settings,
+Door kafka_door(const sim::Address& broker, int number, const KafkaPlan& plan,
                 const std::shared_ptr<ClusterSecurity>& shared) {
-  const auto& own = settings.own_broker_properties;
-  const auto security = std::make_shared<BrokerSecurity>(
-      format("{}\n\n{}", settings.broker_properties, own.contains(number) ? own.at(number) : ""),
-      shared);
+  const auto security = std::make_shared<BrokerSecurity>(plan.properties_of_broker(number), shared);
   std::string example = "kcat -b {host}:{port} -L";
   if (const auto& config = security->config(); !config.allows_anonymous) {
     example += format(
@@ -28,7 +25,7 @@ Door kafka_door(const sim::Address& broker, int number, const ClusterSettings& s
         config.mechanisms.begin()->first);
   }
   return {broker, "kafka", 9092,
-          std::bind_front(secured_kafka_interpreter, settings.release, security), example};
+          std::bind_front(secured_kafka_interpreter, plan.cluster.release, security), example};
 }
 
 Door postgres_door(const ClusterDatabaseServer& server, const std::string& database) {
@@ -59,12 +56,13 @@ auto http_door_of(const std::string& node, bool takes_any_type) {
 
 }  // namespace
 
-std::vector<Door> doors_of(const Cluster& cluster) {
+std::vector<Door> doors_of(const KafkaPlan& plan) {
+  const Cluster cluster(plan.cluster);
   std::vector<Door> doors;
   const auto security = std::make_shared<ClusterSecurity>();
   int number = 0;
   for (const auto& broker : cluster.bootstrap_servers())
-    doors.push_back(kafka_door(broker, ++number, cluster.settings(), security));
+    doors.push_back(kafka_door(broker, ++number, plan, security));
   for (const auto& node : cluster.zookeeper_nodes()) doors.push_back(zookeeper_door({node, 2181}));
   for (const auto& server : cluster.settings().databases) {
     const auto database = server.databases.empty() ? "" : server.databases.front().name;

@@ -4,11 +4,11 @@
 #include <vector>
 
 #include "harness/serve/endpoint/door.h"
-#include "models/cluster.h"
+#include "scenarios/common/plan/kafka_plan.h"
 
 namespace logquake::scenario {
 
 /// One for each server.
-std::vector<Door> doors_of(const Cluster& cluster);
+std::vector<Door> doors_of(const KafkaPlan& plan);
 
 }  // namespace logquake::scenario

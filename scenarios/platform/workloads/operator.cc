@@ -40,6 +40,9 @@ class Operator {
     }
     for (std::size_t at = 0; at < plan_.connectors.size(); ++at)
       post(plan_.connectors[at], plan_.names[at]);
+    for (const auto& [group, topics] : plan_.known_groups) {
+      for (const auto& topic : topics) commit_first_offsets(group, topic);
+    }
     progress_.is_ready = progress_.refused.empty();
     for (;;) {
       node_.sleep_for(restart_round);
@@ -104,6 +107,22 @@ class Operator {
       progress_.refused_topic = topic.name;
       progress_.refused = format("create topic {}: {}", topic.name, progress_.trouble);
       return true;
+    });
+  }
+
+  void commit_first_offsets(const std::string& group, const std::string& topic) {
+    create({topic});
+    if (!progress_.refused.empty()) return;
+    begin(format("is committing the first offsets of group {}", group));
+    ask_the_cluster([&](kafka::Admin& admin) {
+      const auto described = admin.describe_topic(topic);
+      if (!described) return false;
+      std::map<kafka::TopicPartition, kafka::Offset> offsets;
+      for (const auto& each : described->partitions)
+        offsets[{topic, each.index}] = kafka::Offset(0);
+      const auto committed = admin.alter_group_offsets(group, offsets);
+      if (!committed) progress_.trouble = to_string(committed.error());
+      return committed.ok();
     });
   }
 

@@ -65,14 +65,12 @@ ProgramPlan server_program(const std::string& machine, const Settings& settings,
   return program;
 }
 
-ProgramPlan kafka_program(const RealPlan& real, const ClusterSettings& cluster, kafka::BrokerId id,
+ProgramPlan kafka_program(const RealPlan& real, const KafkaPlan& plan, kafka::BrokerId id,
                           const std::string& machine) {
+  const auto& cluster = plan.cluster;
   const auto voters = voters_of(cluster);
   const bool is_broker = broker_of_node(machine).has_value();
-  const auto own = cluster.own_broker_properties.find(id.value());
-  auto settings = read_properties(cluster.broker_properties + "\n\n" +
-                                  (own == cluster.own_broker_properties.end() ? "" : own->second))
-                      .values();
+  auto settings = plan.properties_of_broker(id.value()).values();
   std::vector<std::string> directories{"/data/logs"};
   while (is_broker && directories.size() < list_value(settings["log.dirs"]).size())
     directories.push_back(format("/data/logs-{}", directories.size() + 1));
@@ -132,16 +130,16 @@ std::vector<ProgramPlan> kafka_programs(const RealPlan& real, const KafkaPlan& p
   std::vector<ProgramPlan> programs;
   for (const auto& [id, node] : voters_of(plan.cluster)) {
     if (plan.cluster.has_separate_controllers)
-      programs.push_back(kafka_program(real, plan.cluster, id, node));
+      programs.push_back(kafka_program(real, plan, id, node));
   }
   for (const auto& node : Cluster(plan.cluster).broker_nodes())
-    programs.push_back(kafka_program(real, plan.cluster, *broker_of_node(node), node));
+    programs.push_back(kafka_program(real, plan, *broker_of_node(node), node));
   return programs;
 }
 
 std::vector<ProgramPlan> worker_programs(const RealPlan& real, const KafkaPlan& plan) {
   const Cluster cluster(plan.cluster);
-  auto settings = read_properties(cluster.worker_settings().properties).values();
+  auto settings = plan.effective_worker_settings;
   std::erase_if(settings, [](const auto& each) {
     return each.first.starts_with("rest.advertised.") || each.first == "rest.port" ||
            each.first.find("security.protocol") != std::string::npos;
