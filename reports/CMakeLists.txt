@@ -7,6 +7,7 @@ add_library(logquake_reports
   text/flow_table.cc
   machine/github_annotations.cc
   covers.cc
+  question.cc
     harm.cc
   secrets/hidden_passwords.cc
   html/html_chain.cc

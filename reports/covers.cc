@@ -4,8 +4,11 @@
 #include <string_view>
 
 #include "reports/plain_text.h"
+#include "reports/unrun_code.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/setting_values.h"
+#include "sim/base/text.h"
 
 namespace logquake::report {
 namespace {
@@ -29,7 +32,39 @@ std::string line_of_items(std::string_view label, const std::vector<std::string>
   return line;
 }
 
+constexpr std::string_view unrun_code = "Your application's code did not run";
+
+/// The sentence in full, and a line for each list of places.
+std::vector<std::string> unrun_code_lines(std::string gap, std::size_t columns) {
+  std::vector<std::string> lines;
+  for (const std::string_view label : {"Sends", "Handlers"}) {
+    const auto start = gap.find(format(" {}: ", label));
+    if (start == std::string::npos) continue;
+    auto places = list_value(gap.substr(start + label.size() + 3));
+    if (gap.size() - start > columns) {
+      for (auto& place : places) place.erase(0, place.rfind('/') + 1);
+    }
+    lines.insert(lines.begin(), line_of_items(label, places, ", ", columns));
+    gap.resize(start);
+  }
+  lines.insert(lines.begin(), readable(gap));
+  return lines;
+}
+
 }  // namespace
+
+std::string unrun_code_gap(const std::vector<std::string>& handlers,
+                           const std::vector<std::string>& sends) {
+  return format("{}: `logquake test --allow-programs` checks it.{}{}", unrun_code,
+                handlers.empty() ? "" : " Handlers: " + joined(handlers),
+                sends.empty() ? "" : " Sends: " + joined(sends));
+}
+
+bool is_unrun_code_gap(const std::string& gap) { return gap.starts_with(unrun_code); }
+
+bool has_unrun_code(const Covers& covers) {
+  return std::ranges::any_of(covers.left_out, is_unrun_code_gap);
+}
 
 void add_covers(Covers& all, const Covers& more) {
   for (const auto part : {&Covers::files, &Covers::guessed, &Covers::left_out}) {
@@ -46,11 +81,16 @@ std::vector<std::string> covers_lines(const Covers& covers, std::size_t columns)
     const auto room = columns - std::min(columns, whole.size());
     return {line_of_items("Covers", covers.files, ", ", room).append(whole)};
   }
-  std::vector<std::string> lines{line_of_items("Covers", covers.files, ", ", columns)};
+  std::vector<std::string> lines;
+  auto left_out = covers.left_out;
+  if (const auto gap = std::ranges::find_if(left_out, is_unrun_code_gap); gap != left_out.end()) {
+    lines = unrun_code_lines(*gap, columns);
+    left_out.erase(gap);
+  }
+  lines.push_back(line_of_items("Covers", covers.files, ", ", columns));
   if (!covers.guessed.empty())
     lines.push_back(line_of_items("Guessed", covers.guessed, "; ", columns));
-  if (!covers.left_out.empty())
-    lines.push_back(line_of_items("Left out", covers.left_out, "; ", columns));
+  if (!left_out.empty()) lines.push_back(line_of_items("Left out", left_out, "; ", columns));
   return lines;
 }
 

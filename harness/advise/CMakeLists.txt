@@ -14,6 +14,7 @@ logquake_library(advise
     fixer.cc
     matrix.cc
     patch.cc
+    questions.cc
     recovery.cc
     run_log.cc
     sweep.cc

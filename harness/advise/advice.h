@@ -12,6 +12,7 @@
 #include "harness/scenario/remedy.h"
 #include "reports/flow.h"
 #include "reports/pipeline_view.h"
+#include "reports/question.h"
 #include "sim/base/time.h"
 
 namespace logquake::scenario::advice {
@@ -117,6 +118,7 @@ struct Advice {
   std::string verify;            // the hunt of the fresh seeds with all changes
   std::vector<NamedFile> files;  // of the examples
   report::Covers covers{};
+  std::vector<report::Question> questions{};
   /// Those of `seeds` that do not follow `first_seed` in a row: they were added for a rare harm.
   std::vector<std::uint64_t> added_seeds{};
   std::string stopped_by{};  // what fails without any fault; nothing was searched then
@@ -128,8 +130,8 @@ struct Advice {
   std::int64_t matrix_runs = 0;  // beside `runs`
   LOGQUAKE_FIELDS(schema_version, logquake, scenario, first_seed, seeds, first_fresh_seed,
                   fresh_seeds, runs, configurations, random_faults, complete, harms, fixes,
-                  remaining, not_checked, verify, covers, added_seeds, stopped_by, real_results,
-                  matrix, matrix_runs);
+                  remaining, not_checked, verify, covers, questions, added_seeds, stopped_by,
+                  real_results, matrix, matrix_runs);
 };
 
 std::string text_of(const Advice& advice, std::size_t columns);

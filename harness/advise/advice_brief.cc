@@ -110,6 +110,8 @@ std::string matrix_text(const Advice& advice, bool hides_survivors) {
 std::string brief_text_of(const Advice& advice, std::size_t columns, std::size_t lines) {
   auto head = paragraph_of(headline_of(advice), columns, 0, 5);
   for (const auto& line : report::covers_lines(advice.covers, columns)) head += line + "\n";
+  for (const auto& line : report::question_lines(advice.questions, 2))
+    head += paragraph_of(line, columns, 0, 4);
   auto tail = matrix_text(advice, true);
   if (lines_in(tail) > 10)
     tail = "\nMany components fail under a single fault: see the matrix in advice.html.\n";

@@ -51,6 +51,8 @@ std::string_view json_schema() {
     "matrix": {"type": "array", "description": "the worst outcome of one fault on each component", "items": {
       "type": "object", "required": ["component", "fault", "outcome", "why", "file", "seed", "after"]}},
     "matrix_runs": {"type": "integer", "description": "not counted in runs"},
+    "questions": {"type": "array", "description": "guesses whose alternative (sets) has a harm of its own; harm is empty if it was not run",
+      "items": {"type": "object", "required": ["guess", "sets", "harm", "seed"]}},
     "not_checked": {"$ref": "#/$defs/texts"},
     "covers": {"type": "object", "required": ["files", "guessed", "left_out"],
       "description": "lists of texts: the files that the result rests on, what was guessed, and what was left out"},

@@ -66,6 +66,8 @@ std::string html_of(const Advice& advice) {
              html_escaped(headline_of(advice)));
   for (const auto& line : report::covers_lines(advice.covers))
     page += format("<p class=\"soft\">{}</p>\n", html_escaped(line));
+  for (const auto& line : report::question_lines(advice.questions))
+    page += format("<p>{}</p>\n", html_escaped(line));
   page += "</header>\n" + harms_html(advice) + matrix_html(advice);
   if (!advice.pipeline.parts.empty())
     page += format("<h2>The pipeline before the changes</h2><div class=\"card\">{}</div>\n",

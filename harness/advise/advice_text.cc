@@ -240,6 +240,7 @@ std::string text_of(const Advice& advice, std::size_t columns) {
   };
   auto text = paragraph(headline_of(advice), 0);
   for (const auto& line : report::covers_lines(advice.covers, columns)) text += line + "\n";
+  for (const auto& line : report::question_lines(advice.questions)) text += paragraph(line, 2);
   if (!advice.harms.empty()) text += "\n";
   for (const auto& row : table_of(advice)) {
     text += format("   {:<24}", row.front());
@@ -260,6 +261,8 @@ std::string markdown_of(const Advice& advice) {
   auto text = format("### logquake advise: {}\n\n{}\n\n", markdown_escaped(advice.scenario),
                      headline_of(advice));
   for (const auto& line : report::covers_lines(advice.covers))
+    text += markdown_escaped(line) + "\n\n";
+  for (const auto& line : report::question_lines(advice.questions))
     text += markdown_escaped(line) + "\n\n";
   const auto table = table_of(advice);
   for (const auto& row : table) {

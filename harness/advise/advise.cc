@@ -12,6 +12,7 @@
 #include "harness/advise/fixer.h"
 #include "harness/advise/matrix.h"
 #include "harness/advise/patch.h"
+#include "harness/advise/questions.h"
 #include "harness/advise/symptoms.h"
 #include "harness/document/document_secrets.h"
 #include "harness/scenario/covers_table.h"
@@ -61,6 +62,8 @@ class Adviser {
       sum_up();
       add_prices_without_faults();
       add_examples();
+      advice_.questions =
+          questions_about(scenario_, matrix_experiments_, request_.first_seed, request_.seeds);
     }
     advice_.seeds = std::ssize(original_);
     advice_.flows = flows_in(original_);

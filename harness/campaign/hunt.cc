@@ -268,6 +268,7 @@ class Hunter {
     if (!is_interrupted_) {
       tell_stories(report, scenarios_, request_.jobs, [this] { return progress_(state_); });
       if (request_.test_causes) report.causes = request_.test_causes(report);
+      if (request_.test_guesses) report.questions = request_.test_guesses(report);
       if (request_.makes_run_pages)
         make_run_pages(report, scenarios_, request_.jobs, [this] { return progress_(state_); });
     }

@@ -29,6 +29,7 @@ struct HuntRequest {
   bool makes_run_pages = false;              // see run_pages.h
   /// Called before the results are written. May be null.
   std::function<std::vector<report::Diagnosis>(const HuntReport&)> test_causes{};
+  std::function<std::vector<report::Question>(const HuntReport&)> test_guesses{};
 };
 
 /// How far a hunt is.

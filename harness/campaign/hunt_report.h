@@ -12,6 +12,7 @@
 #include "harness/campaign/coverage.h"
 #include "harness/campaign/hunted_run.h"
 #include "harness/campaign/run_summary.h"
+#include "reports/question.h"
 #include "reports/run_report.h"
 #include "sim/base/hash.h"
 
@@ -92,6 +93,7 @@ struct HuntReport {
   std::string directory;                  // while the hunt runs: where its program journals are
   std::string gave_up;                    // why it interrupted itself; otherwise empty
   std::vector<report::Diagnosis> causes;  // see HuntRequest::test_causes
+  std::vector<report::Question> questions;
 };
 
 /// Adds runs to a report. They must come by scenario, then by seed.

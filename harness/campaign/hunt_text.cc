@@ -11,6 +11,7 @@
 #include "reports/judge/causes.h"
 #include "reports/outcome.h"
 #include "reports/plain_text.h"
+#include "reports/unrun_code.h"
 #include "sim/base/format.h"
 #include "sim/base/json_text.h"
 
@@ -231,7 +232,8 @@ report::Covers covers_of(const Campaign& campaign) {
 }
 
 /// The verdict with what happened to the data, and the lines that belong to it.
-std::vector<std::string> headline_of(const HuntReport& report) {
+std::vector<std::string> headline_of(const HuntReport& report,
+                                     std::size_t most_questions = SIZE_MAX) {
   const int code = exit_code_of(report);
   const auto& counts = report.counts;
   const auto tally = format("of {} runs {}", counts.runs, counts_text(counts));
@@ -260,7 +262,11 @@ std::vector<std::string> headline_of(const HuntReport& report) {
     lines.push_back(format("Seed {}. {}", cause.seed, report::diagnosis_text(cause)));
   for (const auto& [flow, runs] : report.not_checked)
     lines.push_back(format("not checked in {}: {}", report::counted(runs, "run"), flow));
-  for (auto& line : report::covers_lines(covers_of(report.campaign), 118))
+  const auto covers = covers_of(report.campaign);
+  const auto gaps = report::covers_lines(covers, 118);
+  lines.insert(report::has_unrun_code(covers) ? lines.begin() + 1 : lines.end(), gaps.begin(),
+               gaps.end());
+  for (auto& line : report::question_lines(report.questions, most_questions))
     lines.push_back(std::move(line));
   return lines;
 }
@@ -268,7 +274,7 @@ std::vector<std::string> headline_of(const HuntReport& report) {
 /// What nobody may miss: the last lines.
 std::string verdict_text(const HuntReport& report) {
   std::string text;
-  for (const auto& line : headline_of(report))
+  for (const auto& line : headline_of(report, 3))
     text += format("{}{}\n", text.empty() ? "\n" : "  ", report::readable(line));
   // Failures are grouped by scenario and message, so one checker can have several groups.
   std::map<std::string, std::int64_t> totals;
@@ -321,6 +327,7 @@ std::string to_json(const HuntReport& report) {
   write_part("harms", report.counts.outcome);
   write_part("covers", covers_of(campaign));
   write_part("causes", report.causes);
+  write_part("questions", report.questions);
   const bool one = campaign.scenarios.size() == 1;
   const Json out = {{"schema_version", 1},
                     {"logquake", campaign.version},
@@ -337,6 +344,7 @@ std::string to_json(const HuntReport& report) {
                     {"headline", headline_of(report).front()},
                     {"harms", parts.at("harms")},
                     {"causes", parts.at("causes")},
+                    {"questions", parts.at("questions")},
                     {"not_checked", report.not_checked},
                     {"covers", parts.at("covers")},
                     {"runs", report.counts.runs},

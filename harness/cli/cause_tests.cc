@@ -4,6 +4,7 @@
 #include <chrono>
 
 #include "harness/advise/diagnose.h"
+#include "harness/advise/questions.h"
 #include "harness/cli/interruption.h"
 #include "harness/cli/status_line.h"
 #include "harness/process/usable_processors.h"
@@ -19,7 +20,8 @@ namespace {
 
 // A run of programs takes seconds, and one of real servers a minute.
 std::int64_t affordable_runs(const Scenario& scenario, std::int64_t events) {
-  if (scenario.journal || has_real_servers(scenario.document)) return 0;
+  if (scenario.journal) return 0;
+  if (has_real_servers(scenario.document)) return 4;
   if (has_programs(scenario.document)) return 8;
   return std::clamp<std::int64_t>(3'000'000 / std::max<std::int64_t>(events, 1), 8, 80);
 }
@@ -86,6 +88,23 @@ std::vector<report::Diagnosis> test_causes_of_hunt(const HuntReport& hunt,
            .progress = [](std::int64_t, const std::string&) { return !Interruption::has_come(); }});
       if (!found.empty()) all.push_back(std::move(found.front()));
     }
+  }
+  return all;
+}
+
+std::vector<report::Question> test_guesses_of_hunt(const HuntReport& hunt,
+                                                   std::span<const Scenario> scenarios, int jobs) {
+  std::vector<report::Question> all;
+  for (std::size_t at = 0; at < scenarios.size(); ++at) {
+    if (!hunt.campaign.scenarios[at].varied.empty())
+      continue;  // the user has chosen the alternatives
+    advice::Experiments experiments(scenarios[at], jobs, [](std::int64_t, const std::string&) {
+      return !Interruption::has_come();
+    });
+    experiments.limit_memory(hunt.campaign.memory_bytes);
+    std::ranges::move(advice::questions_about(scenarios[at], experiments, hunt.campaign.first,
+                                              hunt.scenarios[at].runs),
+                      std::back_inserter(all));
   }
   return all;
 }

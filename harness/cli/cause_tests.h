@@ -17,4 +17,8 @@ void test_causes_of_run(const Scenario& scenario, const sim::Strategy& strategy,
 std::vector<report::Diagnosis> test_causes_of_hunt(const HuntReport& hunt,
                                                    std::span<const Scenario> scenarios, int jobs);
 
+/// Runs the alternatives of guessed values.
+std::vector<report::Question> test_guesses_of_hunt(const HuntReport& hunt,
+                                                   std::span<const Scenario> scenarios, int jobs);
+
 }  // namespace logquake::scenario

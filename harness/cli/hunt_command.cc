@@ -378,10 +378,14 @@ int hunt_command(const Settings& settings, const Catalog& catalog) {
   asked.request.directory = destination.path();
   const Interruption interruption;
   HuntLine line(asked.request.time);
-  if (!settings.no_experiments)
+  if (!settings.no_experiments) {
+    asked.request.test_guesses = [&asked](const HuntReport& report) {
+      return test_guesses_of_hunt(report, asked.scenarios, asked.request.jobs);
+    };
     asked.request.test_causes = [&asked](const HuntReport& report) {
       return test_causes_of_hunt(report, asked.scenarios, asked.request.jobs);
     };
+  }
   bool is_begun = false;
   const auto report =
       hunt(asked.campaign, asked.scenarios, asked.request, [&](const HuntProgress& progress) {

@@ -9,6 +9,7 @@
 #include "harness/cli/commands.h"
 #include "harness/run/replay_command.h"
 #include "reports/plain_text.h"
+#include "reports/unrun_code.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -115,7 +116,13 @@ int init_command(const Settings& settings, const Catalog& catalog) {
   summary.add_list("Found", draft.found);
   summary.add_list("Guessed (check each, then delete it from [covers]: every result repeats it)",
                    draft.guessed);
-  summary.add_list("Skipped", draft.skipped);
+  auto skipped = draft.skipped;
+  const bool has_code = std::erase_if(skipped, report::is_unrun_code_gap) > 0;
+  summary.add_list("Skipped", skipped);
+  if (has_code)
+    summary.add(
+        "This scenario tests your configuration. Only `logquake test` runs your application's "
+        "code.\n");
   summary.add(
       format("Wrote {0}. Next:\n  {1} advise {2}    # which settings to change\n  {1} hunt {2}\n",
              path, shell_quoted(catalog.program()), shell_quoted(path)));

@@ -60,10 +60,14 @@ std::vector<Value> open_gaps(const Value& document, std::string_view key) {
 
 bool is_gap(const Value& entry) {
   const auto is_text = [](const Value& each) { return each.is(Value::Kind::text); };
+  const auto are_texts = [&](const Value& list) {
+    return list.is(Value::Kind::list) && std::ranges::all_of(list.elements(), is_text);
+  };
   const auto is_known = [&](const auto& field) {
-    if (field.key == "reads")
+    if (field.key == "reads") return are_texts(field.value);
+    if (field.key == "alternatives")
       return field.value.is(Value::Kind::list) &&
-             std::ranges::all_of(field.value.elements(), is_text);
+             std::ranges::all_of(field.value.elements(), are_texts);
     return is_text(field.value) &&
            (field.key == "text" || field.key == "part" || field.key == "setting");
   };
@@ -168,6 +172,20 @@ report::Covers covers_of(const Scenario& scenario) {
   }
   if (covers.files.empty()) covers.files.emplace_back("the scenario as written");
   return covers;
+}
+
+std::vector<OpenGuess> guesses_with_alternatives(const Scenario& scenario) {
+  std::vector<OpenGuess> all;
+  for (const auto& entry : open_gaps(scenario.document, "guessed")) {
+    const auto* lists = entry.find("alternatives");
+    if (lists == nullptr || lists->elements().empty()) continue;
+    auto& guess = all.emplace_back(OpenGuess{field_of_entry(entry, "text")});
+    for (const auto& list : lists->elements()) {
+      auto& sets = guess.alternatives.emplace_back();
+      for (const auto& set : list.elements()) sets.push_back(set.text());
+    }
+  }
+  return all;
 }
 
 report::PipelineView pipeline_of(const Scenario& scenario) {

@@ -25,6 +25,13 @@ void record_covers(Scenario& scenario, Problems& problems);
 /// Without what the user has confirmed, and without passwords.
 report::Covers covers_of(const Scenario& scenario);
 
+struct OpenGuess {
+  std::string text;
+  std::vector<std::vector<std::string>> alternatives{};  // each is assignments for --set
+};
+/// Without what the user has confirmed.
+std::vector<OpenGuess> guesses_with_alternatives(const Scenario& scenario);
+
 /// With the guessed and skipped parts that the table names, and without passwords.
 report::PipelineView pipeline_of(const Scenario& scenario);
 

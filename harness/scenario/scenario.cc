@@ -205,6 +205,9 @@ std::vector<Choice> common_keys() {
       {"probes",
        "[probes]: what a hunt with --require-probes must reach: require = [...], or all but "
        "except = [...], see `logquake list probes`"},
+      {"observed",
+       "the file in which `logquake test` records the clients' settings; once it exists, they "
+       "replace guesses"},
       {"covers",
        "[covers]: guessed = [...] and left_out = [...]: where the scenario departs from your "
        "pipeline, which every result repeats; confirmed = [...]: words of entries that you have "

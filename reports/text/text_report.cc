@@ -12,6 +12,7 @@
 #include "reports/story/story.h"
 #include "reports/story/way_story.h"
 #include "reports/text/flow_table.h"
+#include "reports/unrun_code.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
 
@@ -165,13 +166,15 @@ class TextWriter {
       line(painted(verdict_colour(), verdict) + beside(what, length_of(verdict), why, "  "));
       if (const auto harms = harms_beside_doubt(report_); !harms.empty()) paragraph("  ", harms);
     }
-    for (const auto& each : cause_lines(report_)) paragraph("  ", each);
     if (report_.changed_from)
       line(painted(Colour::yellow, wrapped_with("  ", change_text(report_), "  ")));
-    for (const auto& each : covers_lines(
-             report_.covers,
-             options_.is_full ? SIZE_MAX : std::max<std::size_t>(options_.columns, 40) - 2))
-      paragraph("  ", each);
+    auto details = cause_lines(report_);
+    const auto covers =
+        covers_lines(report_.covers,
+                     options_.is_full ? SIZE_MAX : std::max<std::size_t>(options_.columns, 40) - 2);
+    details.insert(has_unrun_code(report_.covers) ? details.begin() : details.end(), covers.begin(),
+                   covers.end());
+    for (const auto& each : details) paragraph("  ", each);
     if (!report_.about.empty()) paragraph("  ", report_.about);
     const auto figures =
         was_cut_off(report_)

@@ -9,12 +9,14 @@ add_library(logquake_config
   definitions.cc
   described_cluster.cc
   dockerfile.cc
+  doubts.cc
   embedded_connectors.cc
   helm.cc
   import.cc
   importers.cc
   kafka_images.cc
   mysql_image.cc
+  observed_clients.cc
   patterns.cc
   postgres_image.cc
     program_environment.cc

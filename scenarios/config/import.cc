@@ -4,7 +4,9 @@
 #include <utility>
 
 #include "scenarios/config/definitions.h"
+#include "scenarios/config/doubts.h"
 #include "scenarios/config/importers.h"
+#include "scenarios/config/observed_clients.h"
 #include "scenarios/config/patterns.h"
 #include "scenarios/config/program_environment.h"
 #include "scenarios/config/service_roles.h"
@@ -142,6 +144,7 @@ class DocumentImport {
   DocumentImport(Value& document, Problems& problems) : document_(document), problems_(problems) {}
 
   void run() {
+    read_observed();
     settings("cluster", "properties", import_cluster);
     settings("cluster", "zoo_cfg", import_zookeeper);
     settings("zookeeper", "zoo_cfg", import_zookeeper);
@@ -161,11 +164,41 @@ class DocumentImport {
          {"cluster", "connect", "topic", "workload", "streams", "database", "replica"})
       collect(document_, table, "", "variables", with_variables);
     for (const auto& site : with_variables) site.table.remove("variables");
+    std::vector<ImportSite> with_alternatives;
+    for (const auto* table :
+         {"cluster", "connect", "connector", "topic", "workload", "streams", "database", "replica"})
+      collect(document_, table, "", "alternatives", with_alternatives);
+    for (const auto& site : with_alternatives) doubts_.take_alternatives(site);
+    doubts_.add_to_covers(document_);
     for (auto& addition : additions_) add_table(addition);
   }
 
  private:
   using Importer = Settings (*)(const ConfigFile&, const ImportSite&);
+
+  void read_observed() {
+    const auto* name = document_.find("observed");
+    if (name == nullptr) return;
+    if (!name->is(Value::Kind::text)) problems_.add(name->place, "observed: expected a file name");
+    observed_ = read_observed_clients(path_beside(problems_.file(), name->text()), problems_);
+    document_.remove("observed");
+    const auto* workloads = document_.find("workload");
+    for (const auto& client : observed_) {
+      if (workloads == nullptr ||
+          std::ranges::none_of(workloads->elements(),
+                               [&](const Value& each) { return simulates(each, client); }))
+        client.at.leave_out(problems_,
+                            format("{}, which `logquake test` saw: a new `logquake init` adds it",
+                                   client.group.empty() ? "a producer of " + *client.topics.begin()
+                                                        : "group " + client.group));
+    }
+  }
+
+  std::int64_t brokers() const {
+    const auto* cluster = document_.find("cluster");
+    const auto* count = cluster == nullptr ? nullptr : cluster->find("brokers");
+    return count == nullptr ? 3 : count->integer();
+  }
 
   void collect(Value& value, std::string_view rest, const std::string& path, const std::string& key,
                std::vector<ImportSite>& sites) {
@@ -261,6 +294,8 @@ class DocumentImport {
         }
       }
       list_names(site.path + ": left out by the scenario", removed, problems_);
+      if (tables == "workload") apply_observed(observed_, site.table, all);
+      doubts_.settle(all, site, brokers());
       require_values(all, site);
       // An empty line for each file, so that `advise` can add a setting to one that has none yet.
       TextAssembly text;
@@ -332,6 +367,8 @@ class DocumentImport {
   Value& document_;
   Problems& problems_;
   std::vector<AddedTable> additions_;
+  Doubts doubts_;
+  std::vector<ObservedClient> observed_;
   std::optional<PlacedText> compose_with_mysql_;
 };
 

@@ -11,6 +11,7 @@ add_library(logquake_init
   environments.cc
   image.cc
   init.cc
+  observed_names.cc
   modules.cc
   postgres_rows.cc
   postgres_server.cc
@@ -26,6 +27,7 @@ add_library(logquake_init
   rendered.cc
   row_changes.cc
   server_sites.cc
+  trial_run.cc
   topics.cc)
 logquake_embed(logquake_init example.toml init_example_toml)
 add_library(logquake::init ALIAS logquake_init)

@@ -2,6 +2,9 @@
 
 #include <algorithm>
 
+#include "reports/unrun_code.h"
+#include "scenarios/config/client_libraries.h"
+#include "sim/base/ascii.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
@@ -19,6 +22,7 @@ class ClientDraft {
         draft_(draft) {}
 
   void add() {
+    add_unrun_code();
     topics_.written.erase("");
     for (const auto& client : application_.streams) add_streams(client);
     const bool has_reader = !topics_.read.empty() || !application_.groups.empty();
@@ -40,18 +44,34 @@ class ClientDraft {
     FoundClient client;
   };
 
-  bool add_client(DraftTable table, const FoundClient& client, const std::string& label) {
-    auto library = table.header == "[[streams]]" ? "" : client.files.library;
-    if (library == "kafka-python") {
-      library += " 2.2";
-      draft_.guessed(
-          "kafka-python 2.2, with acks=1: no file pins its version, and 3.0 has acks=all");
-    }
-    if (!library.empty()) table.keys.emplace_back("library", toml_text(library));
+  void add_unrun_code() {
+    const auto places = [](const std::vector<FoundClient>& clients) {
+      std::vector<std::string> all;
+      for (const auto& each : clients) {
+        if (!contains(all, each.source)) all.push_back(each.source);
+      }
+      return all;
+    };
+    if (!application_.groups.empty() || !application_.producers.empty() ||
+        !application_.streams.empty())
+      draft_.skipped(
+          report::unrun_code_gap(places(application_.groups), places(application_.producers)));
+  }
+
+  static void add_files(DraftTable& table, const FoundClient& client) {
     table.text_key = "properties";
     table.parts = client.files.parts;
     table.variables = {client.files.variables.begin(), client.files.variables.end()};
     prefer(table.variables, [](const std::string& each) { return !each.starts_with("SPRING_"); });
+  }
+
+  bool add_client(DraftTable table, const FoundClient& client, const std::string& label) {
+    auto library = table.header == "[[streams]]" ? "" : client.files.library;
+    for (const auto& each : client.files.alternatives) {
+      if (!library.empty() || each.key != "library") table.alternatives.push_back(each);
+    }
+    if (!library.empty()) table.keys.emplace_back("library", toml_text(library));
+    add_files(table, client);
     if (client.source.empty()) table.guesses.push_back(label + ", with default settings");
     if (client.has_guessed_name)
       table.guesses.push_back(format("the name of {} in {}", label, client.source));
@@ -139,16 +159,13 @@ class ClientDraft {
         continue;
       }
       if (!cluster_.creates_topics) declare_topic(topic, draft_);
-      // A new group joins after 3 s, and with auto.offset.reset=latest would miss earlier records.
-      const bool has_group =
-          !application_.streams.empty() ||
-          std::ranges::any_of(application_.groups, [&name = topic](const auto& each) {
-            return each.topics.empty() || each.topics.contains(name);
-          });
+      // Streams joins after 3 s, and with auto.offset.reset=latest would miss earlier records.
+      const bool waits = !application_.streams.empty() ||
+                         std::ranges::any_of(application_.groups, &FoundClient::has_no_group);
       DraftTable table{.header = "[[workload]]",
                        .keys = {{"type", toml_text("produce")},
                                 {"topic", toml_text(topic)},
-                                {"after", toml_text(has_group ? "5s" : "0s")},
+                                {"after", toml_text(waits ? "5s" : "0s")},
                                 {"every", toml_text("200ms")}},
                        .part = "producer of " + topic};
       if (client.topics.empty() && !client.source.empty())
@@ -177,10 +194,30 @@ class ClientDraft {
     }
     if (group.topics.empty() && !group.source.empty())
       table.guesses = {format("the topics of group {}", group.group)};
-    if (add_client(table, group, "consumer group " + group.group) && !group.source.empty())
-      draft_.guessed(
-          "that your consumers finish each record before they take the next or commit, and swallow "
-          "no error");
+    if (!group.has_no_group && !group.source.empty()) add_offsets(table, group);
+    add_client(table, group, "consumer group " + group.group);
+  }
+
+  /// A group in production has offsets. Its first start matters only if it does not reset to `earliest`.
+  void add_offsets(DraftTable& table, const FoundClient& group) const {
+    table.keys.emplace_back("has_offsets", "true");
+    auto probe = table;
+    if (!group.files.library.empty())
+      probe.keys.emplace_back("library", toml_text(group.files.library));
+    add_files(probe, group);
+    const auto text = draft_.text_of(probe);
+    const auto library = config::client_library(group.files.library);
+    const auto usual = library ? library->consumer_defaults.at("auto.offset.reset") : "earliest";
+    const auto settings = config::parse_settings(text ? *text : PlacedText());
+    if (lower_case(settings.value("auto.offset.reset", usual)) == "earliest") return;
+    const auto* own = settings.find("auto.offset.reset");
+    const std::string guess =
+        "the group is assumed to have committed offsets, so this is not its first start";
+    table.alternatives.push_back({"has_offsets",
+                                  {"false"},
+                                  own != nullptr
+                                      ? draft_.described({own->at.file, own->at.place, guess})
+                                      : group.source + ": " + guess});
   }
 
   FoundApplication application_;

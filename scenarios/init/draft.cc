@@ -8,6 +8,7 @@
 #include "harness/scenario/scenario.h"
 #include "models/connect/data/json.h"
 #include "reports/secrets/hidden_passwords.h"
+#include "scenarios/config/doubts.h"
 #include "scenarios/config/import.h"
 #include "scenarios/config/patterns.h"
 #include "scenarios/platform/platform_setup.h"
@@ -68,6 +69,13 @@ std::string DraftTable::toml() const {
   auto text = "\n" + comment_lines(comment);
   text += header + "\n";
   for (const auto& [key, value] : keys) text += format("{} = {}\n", key, value);
+  if (!alternatives.empty()) {
+    text += "alternatives = [    # hunts try them too; delete those that you can rule out\n";
+    for (const auto& each : alternatives)
+      text += format("  {{ key = {}, values = {}, text = {} }},\n", toml_text(each.key),
+                     toml_list(each.values), toml_text(each.text));
+    text += "]\n";
+  }
   if (parts.empty()) return text;
   if (!variables.empty()) text += format("variables = {}\n", toml_list(variables));
   const bool is_one_file = parts.size() == 1 && has_match(parts.front(), R"(^[\w./-]+\.\w+$)");
@@ -101,7 +109,8 @@ std::string Draft::described(const Problem& problem) const {
 
 Value Draft::imported(const std::string& toml, Problems& problems) const {
   auto document = parse_document(toml, problems).value_or(Value());
-  for (const auto& kit : catalog_.kits()) read_text_files(document, kit->file_keys(), problems);
+  for (const auto& kit : catalog_.get().kits())
+    read_text_files(document, kit->file_keys(), problems);
   config::import_configuration(document, problems);
   return document;
 }
@@ -163,6 +172,21 @@ bool Draft::repair(DraftTable& table, const std::string& message) const {
   const auto why = message.substr(0, message.find("; "));
   const auto apply = [&](const std::string& line) {
     if (std::ranges::count(table.parts, line) > 0) return false;
+    // Without the setting an unsafe default could apply, and be blamed.
+    if (auto values = config::values_by_safety(line.substr(1));
+        line.starts_with('-') && !values.empty()) {
+      const auto key = format("{}/{}", table.text_key, line.substr(1));
+      const auto safest = format("{}={}", line.substr(1), values.front());
+      if (std::erase_if(table.alternatives, [&key](const auto& each) { return each.key == key; }) ==
+          0) {
+        table.parts.push_back(safest);
+        table.alternatives.push_back({key,
+                                      {values.begin() + 1, values.end()},
+                                      format("{}; {} is assumed", why, values.front())});
+        return true;
+      }
+      std::erase(table.parts, safest);
+    }
     table.override_with(line, why);
     return true;
   };
@@ -208,6 +232,8 @@ bool Draft::repair(DraftTable& table, const std::string& message) const {
 }
 
 std::string Draft::add(DraftTable table) {
+  if (const auto refused = refusals_.find(table.part); refused != refusals_.end())
+    return refused->second;
   constexpr int most_repairs = 16;
   std::string first_error;
   for (int repairs = 0; repairs <= most_repairs; ++repairs) {
@@ -249,6 +275,17 @@ std::string Draft::add_together(const std::vector<DraftTable>& tables) {
     }
   }
   return {};
+}
+
+bool Draft::has_guess(const std::string& part, std::string_view pattern) const {
+  return std::ranges::any_of(subjects_, [&](const auto& each) {
+    return each.second.starts_with("part = " + toml_text(part)) && has_match(each.first, pattern);
+  });
+}
+
+std::optional<Scenario> Draft::scenario(const std::vector<std::string>& sets) const {
+  Problems ignored(file_);
+  return read_scenario(imported(result_.toml, ignored), file_, catalog_, {.sets = sets}, ignored);
 }
 
 std::string Draft::amend(std::size_t begin, std::size_t size, const std::string& text) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "harness/scenario/catalog.h"
+#include "harness/scenario/scenario.h"
 #include "scenarios/common/pipeline.h"
 #include "scenarios/config/settings.h"
 
@@ -64,6 +65,14 @@ class Draft {
   /// Those of [[topic]] tables, also imported ones.
   std::vector<std::string> topics() const;
 
+  /// The tables so far, ready to run.
+  std::optional<Scenario> scenario(const std::vector<std::string>& sets = {}) const;
+  const Pipeline& pipeline() const { return *pipeline_; }
+  /// Whether a guess about that part matches the regular expression.
+  bool has_guess(const std::string& part, std::string_view pattern) const;
+  /// From now on add() fails for the tables of that part.
+  void refuse(const std::string& part, const std::string& why) { refusals_[part] = why; }
+
   void found(const std::string& line) { note(result_.found, line); }
   void list_environment(const std::string& line) { note(result_.environments, line); }
   void guessed(const std::string& line) { note(result_.guessed, line); }
@@ -85,8 +94,9 @@ class Draft {
   Value imported(const std::string& toml, Problems& problems) const;
 
   std::string file_;
-  const Catalog& catalog_;
+  std::reference_wrapper<const Catalog> catalog_;
   ScenarioDraft result_;
+  std::map<std::string, std::string> refusals_;
   std::shared_ptr<const Pipeline> pipeline_ = std::make_shared<Pipeline>();  // of the tables so far
   std::map<std::string, std::string> subjects_;  // the further keys of each entry, in TOML
 };

@@ -1,13 +1,18 @@
 #include "scenarios/init/init.h"
 
+#include "harness/scenario/covers_table.h"
+#include "scenarios/config/observed_clients.h"
 #include "scenarios/init/clients.h"
 #include "scenarios/init/cluster.h"
 #include "scenarios/init/connectors.h"
 #include "scenarios/init/environments.h"
+#include "scenarios/init/observed_names.h"
 #include "scenarios/init/programs.h"
 #include "scenarios/init/rendered.h"
 #include "scenarios/init/topics.h"
+#include "scenarios/init/trial_run.h"
 #include "sim/base/contains.h"
+#include "sim/base/format.h"
 
 namespace logquake::scenario {
 extern const std::string_view init_example_toml;  // example.toml
@@ -53,14 +58,25 @@ ScenarioDraft draft_scenario(const std::string& folder, const Catalog& catalog,
   if (!draft.result().error.empty()) return draft.result();
   const auto cluster = add_cluster(project, draft);
   if (!draft.result().error.empty()) return draft.result();
-  const auto application = find_application(project, draft);
+  auto application = find_application(project, draft);
+  add_observed_names(folder, application, draft);
+  if (!draft.result().error.empty()) return draft.result();
   add_topics(project, application.topics(), draft);
   std::vector<std::string> consumed;
   for (const auto& group : application.groups)
     consumed.insert(consumed.end(), group.topics.begin(), group.topics.end());
+  auto without_links = draft;
   const auto topics = add_connectors(project, cluster, consumed, draft);
   auto with_programs = draft;
   add_clients(application, cluster, topics, draft);
+  // Without a source, its readers get a producer, which can show that a sink does not work either.
+  for (int trial = 0; trial < 3; ++trial) {
+    const auto refusals = try_draft(draft);
+    if (refusals.empty()) break;
+    for (const auto& [part, why] : refusals) without_links.refuse(part, why);
+    draft = without_links;
+    add_clients(application, cluster, add_connectors(project, cluster, consumed, draft), draft);
+  }
   add_faults(draft);
   for (const auto& file : draft.outside_files())
     draft.found(file + ": it is outside the project, and reports can contain its text");
@@ -73,6 +89,14 @@ ScenarioDraft draft_scenario(const std::string& folder, const Catalog& catalog,
         "Debezium, Kafka and a JDBC sink"};
   }
   result.toml += covers_toml(result, draft);
+  if (!application.groups.empty() || !application.producers.empty())
+    result.toml.insert(
+        result.toml.find("length = "),
+        format("observed = \"{}\"    # `logquake test` writes it\n", config::observed_file_name));
+  // Each run finds these again in the files, so they are printed but not written.
+  if (const auto scenario = result.found.empty() ? std::nullopt : draft.scenario())
+    std::ranges::move(new_lines(covers_of(*scenario).guessed, result.guessed),
+                      std::back_inserter(result.guessed));
 
   const auto builds = add_programs(folder, project, application, cluster, topics, with_programs);
   auto& programs = result.programs;

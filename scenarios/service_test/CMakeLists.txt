@@ -22,6 +22,7 @@ logquake_library(service_test
     input_search.cc
     learning.cc
     markers.cc
+    observed_file.cc
     result_page.cc
     result_text.cc
     specification.cc

@@ -23,6 +23,7 @@
 #include "reports/plain_text.h"
 #include "scenarios/config/patterns.h"
 #include "scenarios/service_test/campaign.h"
+#include "scenarios/service_test/observed_file.h"
 #include "scenarios/service_test/samples/samples.h"
 #include "scenarios/service_test/start_up.h"
 #include "sim/base/contains.h"
@@ -162,6 +163,7 @@ int test_with(Workbench& bench, TestResult result, const std::vector<Sample>& sa
     return Interruption::has_come() ? exit_code_of(report::Verdict::unknown) : 0;
   }
   const auto examples = run_campaign(bench, inputs, seeds, result);
+  if (!Interruption::has_come()) save_observed_clients(bench);
   result.created = bench.created;
   const auto& document = bench.scenario().document;
   if (document.find("expect") != nullptr || document.find("fault") != nullptr)

@@ -92,6 +92,7 @@ TrialResult Workbench::perform(const Trial& trial) const {
   result.observation = seen->observation;
   result.deviations = seen->deviations;
   result.fingerprint = report.fingerprint;
+  if (trial.faults.steps.empty()) result.programs = report.programs;
   if (std::ranges::count(report.violations, effects::effects_checker_name,
                          &report::Violation::checker) == 0) {
     std::erase_if(result.deviations, [](const Deviation& each) { return each.is_failure(); });
@@ -137,6 +138,8 @@ std::vector<TrialResult> Workbench::run(const std::vector<Trial>& trials, const 
              return !Interruption::has_come();
            });
   line_.end();
+  for (const auto& result : results)
+    seen_programs.insert(seen_programs.end(), result.programs.begin(), result.programs.end());
   return results;
 }
 

@@ -9,6 +9,7 @@
 #include "harness/cli/status_line.h"
 #include "harness/process/worker_pool.h"
 #include "harness/scenario/scenario.h"
+#include "reports/seen_program.h"
 #include "scenarios/effects/plan/effects_file.h"
 #include "scenarios/effects/world/effects_world.h"
 
@@ -38,7 +39,8 @@ struct TrialResult {
   std::string doubt{};                  // why the run proves nothing
   bool has_missed = false;              // a fault found nothing to hit
   std::uint64_t fingerprint = 0;
-  LOGQUAKE_FIELDS(observation, deviations, violation, doubt, has_missed, fingerprint);
+  std::vector<report::SeenProgram> programs{};
+  LOGQUAKE_FIELDS(observation, deviations, violation, doubt, has_missed, fingerprint, programs);
 };
 
 class Workbench {
@@ -59,7 +61,8 @@ class Workbench {
   std::int64_t runs() const { return runs_; }
 
   effects::EffectsFile file;
-  std::vector<std::string> created;  // what was added for the programs, as sentences
+  std::vector<std::string> created;                // what was added for the programs, as sentences
+  std::vector<report::SeenProgram> seen_programs;  // of all runs without faults
 
  private:
   TrialResult perform(const Trial& trial) const;
