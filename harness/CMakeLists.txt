@@ -1,5 +1,6 @@
 add_library(logquake_engine
   document/document.cc
+  document/legacy_encodings.cc
   document/placed_settings.cc
   document/problems.cc
   document/table_reader.cc

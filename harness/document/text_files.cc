@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "harness/document/document.h"
+#include "harness/document/legacy_encodings.h"
 #include "harness/document/toml_bounds.h"
 #include "sim/base/format.h"
 
@@ -39,6 +40,21 @@ std::string plain(std::string text) {
     if (text[at] != '\r' || at + 1 == text.size() || text[at + 1] != '\n') plain += text[at];
   }
   return plain;
+}
+
+/// Removes a terminal's colours, cursor movements and window titles. Source: ECMA-48, CSI and OSC.
+std::string without_escape_codes(std::string_view text) {
+  std::string kept;
+  for (auto at = text.find('\x1b'); at != std::string_view::npos; at = text.find('\x1b')) {
+    kept += text.substr(0, at);
+    text.remove_prefix(at + 1);
+    std::size_t last = 0;
+    if (text.starts_with('[')) last = text.find_first_not_of("0123456789;:?<=> ", 1);
+    if (text.starts_with(']')) last = text.find_first_of("\a\\\n");
+    if (text.starts_with('(')) last = 1;
+    text.remove_prefix(last < text.size() ? last + 1 : text.size());
+  }
+  return kept.append(text);
 }
 
 class FileTexts {
@@ -178,7 +194,17 @@ std::optional<std::string> read_plain_text(const std::string& file, Problems& pr
                                            std::size_t most_bytes) {
   auto text = read_text_file(file, problems, most_bytes);
   if (!text) return std::nullopt;
-  if (const auto problem = no_text(*text, file)) {
+  auto problem = no_text(*text, file);
+  // logquake writes the journal itself, so another encoding there is damage.
+  if (problem && !file.ends_with(journal_file)) {
+    for (const auto* saved_output : {".txt", ".out", ".log", ".describe"}) {
+      if (file.ends_with(saved_output)) text = without_escape_codes(*text);
+    }
+    if (text->find('\0') == std::string::npos && no_text(*text, file))
+      text = from_legacy_encoding(*text);
+    problem = no_text(*text, file);
+  }
+  if (problem) {
     auto message = problem->message;
     if (const auto hint = message.find("is this a scenario file?"); hint != std::string::npos) {
       message.resize(hint);

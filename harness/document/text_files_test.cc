@@ -98,7 +98,7 @@ TEST_F(TextFiles, TellProblemsWhereTheFileHasThem) {
 }
 
 TEST_F(TextFiles, ThatCannotBeReadAreProblems) {
-  write("latin.sql", "-- \xe9t\xe9\n");
+  write("latin.sql", "-- \x01t\xe9\n");
 
   (void)read(
       "[cluster]\nproperties = 'none.properties'\n[[database]]\nsql = 'latin.sql'\n"
@@ -108,7 +108,7 @@ TEST_F(TextFiles, ThatCannotBeReadAreProblems) {
             "mine.toml:2:14: cluster.properties: none.properties: cannot be read: No such file or "
             "directory\n"
             "mine.toml:4:7: database.0.sql: latin.sql:1:4: expected text in UTF-8, found the byte "
-            "0xe9; if the file is saved in an older encoding (CP949, Latin-1), save it as UTF-8\n"
+            "0x01; remove this control character\n"
             "mine.toml:7:12: database.1.sql_file: expected either sql or sql_file, found "
             "both\n");
 }

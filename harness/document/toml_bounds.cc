@@ -2,42 +2,19 @@
 
 #include <cstdint>
 
+#include "harness/document/legacy_encodings.h"
 #include "harness/document/text_source.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
 namespace {
 
-/// The length of the UTF-8 sequence that `text` begins with, zero where it is none. Source: RFC
-/// 3629, section 4.
-std::size_t utf8_length(std::string_view text) {
-  const auto byte = [&text](std::size_t at) { return static_cast<unsigned char>(text[at]); };
-  const auto continues = [&](std::size_t at, unsigned low = 0x80, unsigned high = 0xbf) {
-    return at < text.size() && byte(at) >= low && byte(at) <= high;
-  };
-  const unsigned first = byte(0);
-  if (first < 0x80) return 1;
-  if (first >= 0xc2 && first <= 0xdf) return continues(1) ? 2 : 0;
-  if (first >= 0xe0 && first <= 0xef) {
-    return continues(1, first == 0xe0 ? 0xa0 : 0x80, first == 0xed ? 0x9f : 0xbf) && continues(2)
-               ? 3
-               : 0;
-  }
-  if (first >= 0xf0 && first <= 0xf4) {
-    return continues(1, first == 0xf0 ? 0x90 : 0x80, first == 0xf4 ? 0x8f : 0xbf) && continues(2) &&
-                   continues(3)
-               ? 4
-               : 0;
-  }
-  return 0;
-}
-
 /// What is wrong with the character that `text` begins with; empty where it is one.
 std::string trouble_with_character(std::string_view text) {
   const auto byte = static_cast<unsigned char>(text.front());
   const bool is_control =
       byte == 0x7f || (byte < 0x20 && byte != '\n' && byte != '\t' && byte != '\r');
-  if (utf8_length(text) > 0 && !is_control) return {};
+  if (utf8_sequence_length(text) > 0 && !is_control) return {};
   return format("expected text in UTF-8, found the byte 0x{:02x}; {}", byte,
                 is_control ? "is this a scenario file?"
                            : "if the file is saved in an older encoding (CP949, Latin-1), save it "
@@ -66,7 +43,7 @@ class Walk {
       if (auto trouble = trouble_with_character(rest); !trouble.empty()) {
         fail(std::move(trouble));
       } else {
-        step(text_[at_], utf8_length(rest));
+        step(text_[at_], utf8_sequence_length(rest));
       }
     }
     return problem_;
@@ -187,7 +164,7 @@ std::optional<Problem> beyond_bounds(std::string_view text, const std::string& f
 
 std::optional<Problem> no_text(std::string_view text, const std::string& file) {
   if (is_utf16(text)) return Problem{file, {1, 1}, std::string(utf16_message)};
-  for (std::size_t at = 0; at < text.size(); at += utf8_length(text.substr(at))) {
+  for (std::size_t at = 0; at < text.size(); at += utf8_sequence_length(text.substr(at))) {
     if (auto trouble = trouble_with_character(text.substr(at)); !trouble.empty())
       return Problem{file, place_in(text, at, {1, 1}), std::move(trouble)};
   }

@@ -4,9 +4,8 @@
 #include <cstdint>
 
 namespace logquake::scenario {
-namespace {
 
-void append_utf8(std::string& text, std::uint32_t character) {
+void append_as_utf8(std::string& text, std::uint32_t character) {
   const auto continuation = [&](unsigned shift) {
     text += static_cast<char>(0x80U | ((character >> shift) & 0x3fU));
   };
@@ -27,8 +26,6 @@ void append_utf8(std::string& text, std::uint32_t character) {
   }
 }
 
-}  // namespace
-
 std::string without_utf16(std::string text) {
   const bool is_little = text.starts_with("\xff\xfe");
   if ((!is_little && !text.starts_with("\xfe\xff")) || text.size() % 2 != 0) return text;
@@ -47,7 +44,7 @@ std::string without_utf16(std::string text) {
       character = 0x10000U + ((character - 0xd800U) << 10U) + (low - 0xdc00U);
       at += 2;
     }
-    append_utf8(plain, character);
+    append_as_utf8(plain, character);
   }
   return plain;
 }
