@@ -3,9 +3,11 @@ add_library(logquake_config
   client_names.cc
   code_edits.cc
   code_settings.cc
+  cluster_definition.cc
   compose.cc
   config_file.cc
   created_topics.cc
+  damage.cc
   definitions.cc
   described_cluster.cc
   dockerfile.cc
@@ -29,6 +31,8 @@ add_library(logquake_config
   symbol_values.cc
   symbols.cc
   terraform.cc
+  topic_resources.cc
+  usable_topic.cc
   variables.cc
   yaml.cc)
 add_library(logquake::config ALIAS logquake_config)

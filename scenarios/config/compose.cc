@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "scenarios/config/damage.h"
 #include "scenarios/config/dockerfile.h"
 #include "scenarios/config/patterns.h"
 #include "scenarios/config/variables.h"
@@ -177,9 +178,8 @@ class ComposeReader {
       } else if (key == "ports") {
         for (const auto& port : entry.as_list()) service.ports.push_back(port_text(port));
       } else if (key == "scale" || key == "deploy") {
-        service.replicas =
-            number_value<std::uint8_t>(text(key == "scale" ? entry : entry["replicas"]))
-                .value_or(1);
+        if (replaces) service.replicas = 1;
+        apply_replicas(key == "scale" ? entry : entry["replicas"], service);
       } else if (key == "profiles") {
         const auto enabled = list_value(variables_.value("COMPOSE_PROFILES"));
         service.is_active =
@@ -194,13 +194,23 @@ class ComposeReader {
     }
   }
 
+  void apply_replicas(const YamlNode& written, ComposeService& service) const {
+    if (written.is_null() && written.tag != "!reset") return;
+    const auto count = number_value<std::uint8_t>(written.tag == "!reset" ? "1" : text(written));
+    service.replicas = count.value_or(1);
+    if (!count)
+      leave_out_at(written.at, service.deferred,
+                   format("service {}: its number of replicas cannot be resolved", service.name));
+  }
+
   void apply_launch(const YamlNode& entry, const YamlNode& root, ComposeService& service) const {
     auto& launch = service.launch;
     const auto& key = entry.key;
     if (key == "build") {
-      launch.context = path_beside(file_of(entry),
-                                   text(entry.is_map() ? entry["context"] : entry) +
-                                       (entry.is_map() && entry["context"].is_null() ? "." : ""));
+      if (launch.context.empty() || !entry.is_map() || !entry["context"].is_null())
+        launch.context = path_beside(file_of(entry),
+                                     text(entry.is_map() ? entry["context"] : entry) +
+                                         (entry.is_map() && entry["context"].is_null() ? "." : ""));
       if (!entry["dockerfile"].is_null()) launch.dockerfile = text(entry["dockerfile"]);
       if (!entry["target"].is_null()) launch.target = text(entry["target"]);
       add_variables(entry["args"], launch.build_arguments, service.deferred);
@@ -350,9 +360,12 @@ std::vector<PlacedText> ComposeService::mounted(std::string_view pattern,
 
 bool is_compose(const YamlNode& root) {
   return !root["include"].is_null() ||
-         std::ranges::any_of(services_of(root).children, [](const YamlNode& service) {
+         std::ranges::any_of(services_of(root).children, [&](const YamlNode& service) {
            return !service["image"].text.empty() || !service["build"].is_null() ||
-                  !service["environment"].is_null() || !service["extends"].is_null();
+                  !service["environment"].is_null() || !service["extends"].is_null() ||
+                  (!root["services"].is_null() &&
+                   (service["deploy"].is_map() || !service["scale"].is_null() ||
+                    !service["env_file"].is_null()));
          });
 }
 

@@ -80,7 +80,7 @@ ConfigFile::ConfigFile(PlacedText written, Problems& problems, const Settings& v
              })) {
     format = Format::other_yaml;
   } else if (root.is_map()) {
-    if (helm_cluster(root).has_cluster)
+    if (has_helm_cluster(root))
       format = Format::other_yaml;
     else
       text = as_properties(flattened(root));

@@ -22,8 +22,9 @@ void add_listed_topics(const ComposeService& broker, const Setting& list,
         problems, format("service {}: its image ignores {}, so these topics are not created",
                          broker.name, list.name));
   if (!list.unresolved.empty())
-    return list.at.fail(problems,
-                        format("{}: expected a value for {} in .env", list.name, list.unresolved));
+    return list.at.leave_out(
+        problems, format("service {}: {} is not read, because no file defines {}", broker.name,
+                         list.name, list.unresolved));
   const auto separator = broker.environment.value("KAFKA_CREATE_TOPICS_SEPARATOR");
   auto lines = list.value;
   for (const char c : separator.empty() ? "," : replaced(separator, "$'\\n'", "\n"))
@@ -137,8 +138,9 @@ std::vector<TopicDefinition> topics_in_script(const PlacedText& script, Settings
               known.find(captured(command.groups[0], R"re(-factor[= ]+"?\$\{?(\w+))re")))
         topic.replicas_at = number->at;
       for (const auto& setting :
-           all_matches(line, R"re(--config[= ]["']?([\w.]+)=["']?([\w.,-]+))re"))
-        topic.settings.set({setting.groups[1], setting.groups[2], topic.at});
+           all_matches(line, R"re(--config[= ]["']?([\w.]+)=["']?([\w.,-]*))re"))
+        topic.settings.set({setting.groups[1], setting.groups[2], topic.at,
+                            setting.groups[2].empty() ? "a shell variable" : ""});
       topics.push_back(topic);
     }
   }

@@ -1,5 +1,6 @@
 // What Kafka's tools print about a running cluster.
 #include "scenarios/config/cluster_definition.h"
+#include "scenarios/config/damage.h"
 #include "scenarios/config/patterns.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
@@ -16,6 +17,21 @@ void add_described(const Setting& setting, Settings& settings, Settings& unread)
   (decides ? settings : unread).set(setting);
 }
 
+/// The tools end each line, and list every partition of a topic or none.
+void report_cut_output(const PlacedText& text, Problems& problems) {
+  const auto last = text.text.rfind('\n') + 1;
+  if (has_match(text.text.substr(last), R"(^(?!.*(Isr:|\}|are:|[$#%>]))\s*\S)"))
+    leave_out_at(location_in(text, last), problems,
+                 "the output ends in the middle of a line; settings may be missing");
+  const auto header = text.text.rfind("PartitionCount:");
+  if (header == std::string::npos || !has_match(text.text, R"(\sPartition:)")) return;
+  const auto rest = text.text.substr(header);
+  if (whole_number_value(captured(rest, R"((\d+))")) >
+      std::ssize(all_matches(rest, R"(\sPartition:)")))
+    leave_out_at(location_in(text, header), problems,
+                 "the output ends before this topic's last partition; topics may be missing");
+}
+
 }  // namespace
 
 bool is_described_cluster(std::string_view text) {
@@ -28,6 +44,7 @@ ClusterDefinition described_cluster(const PlacedText& text, Problems& problems) 
   ClusterDefinition cluster{.has_cluster = true};
   std::map<std::string, TopicDefinition> topics;
   std::set<std::string> brokers;
+  std::map<std::string, Settings> by_broker;
   Settings unread;
   auto* section = &cluster.settings;
   Location at;
@@ -40,7 +57,14 @@ ClusterDefinition described_cluster(const PlacedText& text, Problems& problems) 
       brokers.insert(std::move(id));
     if (has_match(line, R"(\sPartition:)")) continue;
 
-    if (has_match(line, "configs for broker")) section = &cluster.settings;
+    if (has_match(line, "configs for broker")) {
+      const auto id = captured(line, R"(configs for broker (\d+))");
+      section = id.empty() ? &cluster.settings : &by_broker[id];
+    }
+    if (has_match(
+            line,
+            R"(^Error while|^(?!\s*Topic:).*PartitionCount:|^(?!.*(Configs:|sensitive=|--)).*(insync|unclean)[\w.]*=)"))
+      leave_out_at(at, problems, "this line of the output is not understood");
     if (const auto name = captured(line, R"((?:^\s*Topic: ?|configs for topic )([\w.-]+))");
         !name.empty()) {
       auto& topic = topics.try_emplace(name, TopicDefinition{.name = name, .at = at}).first->second;
@@ -54,6 +78,11 @@ ClusterDefinition described_cluster(const PlacedText& text, Problems& problems) 
                      R"(([\w.]+)=(.*?)(?=,[\w.]+=|$))"))
       add_described({each.groups[1], each.groups[2], at}, *section, unread);
   }
+  report_cut_output(text, problems);
+  // A broker's own settings win over the cluster's defaults, in whichever order they were saved.
+  std::vector<Settings> candidates;
+  for (const auto& [id, own] : by_broker) candidates.emplace_back(cluster.settings).merge(own);
+  cluster.settings.merge(one_of_configurations(candidates, "it differs between the brokers"));
   if (!unread.all.empty())
     location_in(text).notice(
         problems,

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "scenarios/config/damage.h"
 #include "scenarios/config/definitions.h"
 #include "scenarios/config/doubts.h"
 #include "scenarios/config/importers.h"
@@ -113,6 +114,7 @@ void read_variables(const ImportSite& site) {
 /// Whether a text is no list of Kafka's settings, although it has no format of its own.
 bool needs_importer(const ConfigFile& part, const ImportSite& site) {
   return site.table.find("library") != nullptr ||
+         (site.path == "cluster.properties" && is_of_development(site) && !part.at.file.empty()) ||
          (site.path.starts_with("topic") && has_match(part.text.text, R"((?m)^[^#\n]*--create)"));
 }
 
@@ -170,6 +172,14 @@ class DocumentImport {
       collect(document_, table, "", "alternatives", with_alternatives);
     for (const auto& site : with_alternatives) doubts_.take_alternatives(site);
     doubts_.add_to_covers(document_);
+    std::vector<ImportSite> marked;
+    for (const auto* table : {"cluster", "topic"})
+      collect(document_, table, "", "development", marked);
+    for (const auto& site : marked) {
+      if (const auto* mark = site.table.find("development"); !mark->is(Value::Kind::boolean))
+        problems_.add(mark->place, site.path + ": expected true or false");
+      site.table.remove("development");
+    }
     for (auto& addition : additions_) add_table(addition);
   }
 
@@ -226,6 +236,7 @@ class DocumentImport {
       if (written.is(Value::Kind::list)) {
         for (const auto& element : written.elements()) add_part(element, parts, site);
       } else if (written.is(Value::Kind::text) && is_as_written(written)) {
+        report_damage(placed(written), problems_);
         parts.emplace_back(placed(written), problems_, site.symbols->environment);
       } else {
         continue;

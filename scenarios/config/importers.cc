@@ -7,6 +7,7 @@
 #include "scenarios/config/client_names.h"
 #include "scenarios/config/code_settings.h"
 #include "scenarios/config/created_topics.h"
+#include "scenarios/config/damage.h"
 #include "scenarios/config/kafka_images.h"
 #include "scenarios/config/mysql_image.h"
 #include "scenarios/config/patterns.h"
@@ -14,6 +15,8 @@
 #include "scenarios/config/service_roles.h"
 #include "scenarios/config/spring.h"
 #include "scenarios/config/strimzi.h"
+#include "scenarios/config/topic_resources.h"
+#include "scenarios/config/usable_topic.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
@@ -83,22 +86,30 @@ void choose_release(const std::string& version, const ImportSite& site) {
   if (version.starts_with("4.") && !chooses_zookeeper) fill_in(site, "version", "4.3");
 }
 
-Settings fill_topic(const TopicDefinition& topic, const ImportSite& site) {
+TopicDefinition as_in_production(TopicDefinition topic, const ImportSite& site) {
+  if (!is_of_development(site)) return topic;
+  return {topic.name, topic.partitions, {}, needed_by_applications(topic.settings), topic.at};
+}
+
+Settings fill_topic(const TopicDefinition& written, const ImportSite& site) {
+  const auto own = number_under(site.table, "replicas", 0);
+  const auto topic = without_unreadable_values(as_in_production(written, site),
+                                               own > 0 ? std::to_string(own) : "", site.problems);
   fill_in(site, "name", topic.name);
   fill_in(site, "partitions", topic.partitions);
   fill_in(site, "replicas", topic.replicas,
           topic.replicas_at.file.empty() ? topic.at : topic.replicas_at);
-  if (topic.is_incomplete)
-    topic.at.leave_out(
-        site.problems,
-        format(
-            "topic {}: its replication factor cannot be resolved, so the brokers' default is used",
-            topic.name));
   return topic.settings;
 }
 
-void add_topic(const TopicDefinition& topic, const ImportSite& site) {
-  if (topic.name.empty()) return topic.at.fail(site.problems, "expected the topic's name");
+void add_topic(const TopicDefinition& written, const ImportSite& site) {
+  auto topic = as_in_production(written, site);
+  if (site.path.starts_with("cluster")) {
+    const auto brokers = number_under(site.table, "brokers", 3);
+    topic = without_unreadable_values(topic, std::to_string(std::min<std::int64_t>(brokers, 3)),
+                                      site.problems);
+    topic = without_refused_values(topic, brokers, site.problems);
+  }
   Value table;
   table.place = site.table.place;
   const auto settings = fill_topic(topic, {table, site.path, site.additions, site.problems});
@@ -123,7 +134,10 @@ ClusterDefinition cluster_in_source(const ConfigFile& file, Symbols& symbols, Pr
   // Terraform reads a whole folder. The scenario's `variables` come last, and win.
   Symbols all;
   for (const auto& path : files_in(path_beside(file.at.file, "."))) {
-    if (has_match(path, R"(\.tf$|(terraform|\.auto)\.tfvars$)"))
+    if (has_match(path,
+                  R"((\.tf|(/|^)terraform\.tfvars|\.auto\.tfvars)\.json$|(^|[/_])override\.tf$)"))
+      leave_out_at({path, {1, 1}}, problems, "Terraform's JSON and override files are not read");
+    else if (has_match(path, R"(\.tf$|((/|^)terraform|\.auto)\.tfvars$)"))
       all.add_code(load_file(path, file.at, problems).value_or(PlacedText{}), "");
   }
   for (const auto& other : symbols.codes) {
@@ -283,7 +297,31 @@ Role database_role(const ConfigFile& file, const ImportSite& site) {
   return with_role(file.services, Role::mysql).empty() ? Role::postgres : Role::mysql;
 }
 
+/// Its size and what is not read of its brokers say nothing about production, so they are no gaps.
+Settings import_development_cluster(const ConfigFile& file, const ImportSite& site) {
+  if (file.format == ConfigFile::Format::native)
+    return needed_by_applications(parse_settings(file.text));
+  Value table;
+  std::vector<AddedTable> unused;
+  Problems own(site.problems.file());
+  auto settings =
+      needed_by_applications(import_cluster(file, {table, site.path, unused, own, site.symbols}));
+  if (!own.empty()) site.problems.take(own, true);
+  for (const auto& path : own.files()) site.problems.note_file(path);
+  if (const auto version = text_under(table, "version"); !version.empty()) {
+    choose_release(version, site);
+    settings.set_default({"process.roles", "broker,controller", file.at});
+  }
+  add_topics(cluster_in(file, *site.symbols, own).topics, file, site);
+  return settings;
+}
+
 }  // namespace
+
+bool is_of_development(const ImportSite& site) {
+  const auto* mark = site.table.find("development");
+  return mark != nullptr && *mark == Value::of_boolean(true);
+}
 
 Value text_value(const PlacedText& text) {
   auto value = Value::of_text(text.text);
@@ -296,22 +334,18 @@ ClusterDefinition cluster_in(const ConfigFile& file, Symbols& symbols, Problems&
   using enum ConfigFile::Format;
   auto cluster = file.format == source       ? cluster_in_source(file, symbols, problems)
                  : file.format == described  ? described_cluster(file.text, problems)
-                 : file.format == other_yaml ? helm_cluster(file.documents.front())
+                 : file.format == other_yaml ? helm_cluster(file.documents.front(), problems)
                                              : ClusterDefinition{};
   if (file.format == compose) cluster.topics = topics_created_by(file.services, problems);
   if (file.format == native || file.format == kubernetes)
     cluster.topics = topics_in_script(file.text, symbols.environment);
+  std::ranges::move(topics_in_resources(file.documents), std::back_inserter(cluster.topics));
   std::erase_if(cluster.topics, [&](const TopicDefinition& each) {
-    if (each.name.empty())
-      each.at.leave_out(problems, format("{}:{}: a topic whose name cannot be resolved",
-                                         base_name(each.at.file), each.at.place.line));
-    return each.name.empty();
+    if (has_match(each.name, R"(^[A-Za-z0-9_.-]{1,249}$)")) return false;
+    leave_out_at(each.at, problems, "a topic whose name cannot be resolved");
+    return true;
   });
   const auto kafkas = resources_of(file.documents, "Kafka");
-  for (const auto& resource : resources_of(file.documents, "KafkaTopic")) {
-    if (kafkas.size() != 1 || !is_of_other_cluster(resource, kafkas.front()))
-      cluster.topics.push_back(strimzi_topic(resource));
-  }
   const auto count = kafkas.empty()
                          ? container_count(with_role(file.services, Role::broker))
                          : strimzi_broker_count(kafkas.front(), file.documents, cluster.brokers.at);
@@ -321,10 +355,12 @@ ClusterDefinition cluster_in(const ConfigFile& file, Symbols& symbols, Problems&
 }
 
 Settings import_cluster(const ConfigFile& file, const ImportSite& site) {
+  if (is_of_development(site)) return import_development_cluster(file, site);
   const auto cluster = cluster_in(file, *site.symbols, site.problems);
-  add_topics(cluster.topics, file, site);
   if (file.format != ConfigFile::Format::compose)
     fill_in(site, "brokers", cluster.brokers.value, cluster.brokers.at);
+  add_topics(cluster.topics, file, site);
+  report_ephemeral_storage(file.documents, site.problems);
   if (const auto brokers = with_role(file.services, Role::broker); !brokers.empty()) {
     compare_count(brokers, site, "brokers", 3);
     choose_release(

@@ -25,6 +25,9 @@ struct ImportSite {
   std::shared_ptr<Symbols> symbols = std::make_shared<Symbols>();  // of the table's `variables`
 };
 
+/// The table has `development = true`: its files give only what the application needs.
+bool is_of_development(const ImportSite& site);
+
 Value text_value(const PlacedText& text);
 
 /// The number of brokers and the topics of a file in any format. `settings` are left to import_cluster()

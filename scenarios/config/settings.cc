@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "harness/document/text_files.h"
+#include "scenarios/config/damage.h"
 #include "sim/base/format.h"
 #include "sim/base/properties_text.h"
 #include "sim/base/text.h"
@@ -126,7 +127,9 @@ std::optional<PlacedText> load_file(const std::string& path, const Location& fro
   for (const auto& problem : own.sorted()) from.fail(problems, to_string(problem));
   if (!text) return std::nullopt;
   problems.note_file(path);
-  return PlacedText{std::move(*text), {1, 1}, std::make_shared<const TextSource>(TextSource{path})};
+  PlacedText loaded{std::move(*text), {1, 1}, std::make_shared<const TextSource>(TextSource{path})};
+  report_damage(loaded, problems);
+  return loaded;
 }
 
 std::string path_beside(const std::string& file, const std::string& name) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "scenarios/config/damage.h"
 #include "scenarios/config/patterns.h"
 #include "scenarios/config/source_code.h"
 #include "scenarios/config/variables.h"
@@ -14,6 +15,8 @@
 
 namespace logquake::scenario::config {
 namespace {
+
+constexpr std::string_view on_cloud_platform = "spring.config.activate.on-cloud-platform";
 
 std::string relaxed(std::string_view name) {
   return replaced(replaced(lower_case(name), "-", ""), "_", "");
@@ -62,22 +65,23 @@ std::vector<Settings> spring_documents(PlacedText text, Problems& problems) {
 /// A file of spring.config.import wins over the document that names it, and shares its condition.
 void add_spring_file(const std::string& path, const Location& from,
                      std::vector<Settings>& documents, Problems& problems,
-                     const Setting* condition = nullptr) {
+                     const Settings& importer = {}) {
   constexpr std::size_t most_documents = 100;  // it also ends cycles
   const auto file = is_file(path) && documents.size() < most_documents
                         ? load_file(path, from, problems)
                         : std::nullopt;
   if (!file) return;
   for (auto& document : spring_documents(*file, problems)) {
-    if (condition != nullptr) document.set_default(*condition);
+    for (const auto& each : importer.all) {
+      if (each.name.starts_with("spring.config.activate.")) document.set_default(each);
+    }
     const auto own = documents.size();
     documents.push_back(document);
     auto imports = list_value(spring_value(document, "spring.config.import"));
     std::erase_if(imports, [&](const std::string& name) {
       const auto imported =
           path_beside(path, captured(name, R"(^(?:optional:)?(?:classpath:/?|file:)?([^\[]*))"));
-      add_spring_file(imported, from, documents, problems,
-                      document.find("spring.config.activate.on-profile"));
+      add_spring_file(imported, from, documents, problems, document);
       return is_file(imported);
     });
     if (imports.empty()) documents[own].erase("spring.config.import");
@@ -116,6 +120,23 @@ std::string profile_condition(const Settings& document) {
          spring_value(document, "spring.profiles");
 }
 
+/// Spring detects the platform by its variables, unless spring.main.cloud-platform names it.
+std::string cloud_platform(const std::vector<Settings>& documents, const Settings& environment) {
+  std::string platform =
+      environment.find("KUBERNETES_SERVICE_HOST") != nullptr ? "kubernetes" : "none";
+  for (const auto& document : documents) {
+    const auto named = spring_value(document, "spring.main.cloud-platform");
+    if (!named.empty() && profile_condition(document).empty()) platform = named;
+  }
+  const auto* variable = find_relaxed(environment, "SPRING_MAIN_CLOUD_PLATFORM");
+  return relaxed(variable != nullptr ? variable->value : platform);
+}
+
+bool fits_platform(const Settings& document, const std::string& platform) {
+  const auto wanted = spring_value(document, on_cloud_platform);
+  return wanted.empty() || relaxed(wanted) == platform;
+}
+
 /// Of "a, b | (c & !d)".
 bool holds(std::string condition, const std::vector<std::string>& profiles) {
   for (int level = 0; level < 16 && has_match(condition, R"(\([^()]*\))"); ++level) {
@@ -136,9 +157,11 @@ bool holds(std::string condition, const std::vector<std::string>& profiles) {
 
 std::vector<std::string> active_profiles(const std::vector<Settings>& documents, std::string active,
                                          const Settings& environment) {
+  const auto platform = cloud_platform(documents, environment);
   Settings base;
   for (const auto& document : documents) {
-    if (profile_condition(document).empty()) base.merge(document);
+    if (profile_condition(document).empty() && fits_platform(document, platform))
+      base.merge(document);
   }
   apply_environment(environment, base);
   active = environment.value("SPRING_PROFILES_ACTIVE", active);
@@ -237,10 +260,16 @@ Settings read_spring(const PlacedText& text, Problems& problems, const Settings&
       if (!holds(profile, profiles)) inactive.set({profile, {}, at});
     }
   }
+  const auto platform = cloud_platform(documents, environment);
   Settings application;
   for (const auto& document : documents) {
     const auto condition = profile_condition(document);
-    if (holds(condition, profiles)) {
+    if (holds(condition, profiles) && !fits_platform(document, platform)) {
+      leave_out_at(find_relaxed(document, on_cloud_platform)->at, problems,
+                   format("not read: a document for the cloud platform {0}; "
+                          "SPRING_MAIN_CLOUD_PLATFORM={0} in `variables` applies it",
+                          spring_value(document, on_cloud_platform)));
+    } else if (holds(condition, profiles)) {
       application.merge(document);
     } else {
       inactive.set({condition, {}, document.all.front().at});

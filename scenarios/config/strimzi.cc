@@ -2,7 +2,10 @@
 
 #include <algorithm>
 
+#include "scenarios/config/cluster_definition.h"
+#include "scenarios/config/damage.h"
 #include "scenarios/config/patterns.h"
+#include "scenarios/config/service_roles.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 
@@ -71,6 +74,15 @@ std::vector<ComposeService> containers_of(const std::vector<YamlNode>& documents
             {variable["name"].text, value.text, value.is_null() ? variable.at : value.at,
              value.is_null() || has_match(value.text, R"(\$[({])") ? "another resource" : ""});
       }
+      const auto is_disk = [](const Setting& each) {
+        return has_match(each.name, "(?i)volumeClaim|hostPath");
+      };
+      if (role_of(service) == Role::broker &&
+          std::ranges::none_of(flattened(resource["spec"]).all, is_disk))
+        service.at.leave_out(service.deferred,
+                             format("{} has no persistent volume, so the log is lost with its pod; "
+                                    "a simulated broker keeps its disk",
+                                    service.name));
       services.push_back(std::move(service));
     }
   }
@@ -81,6 +93,11 @@ Settings strimzi_broker_settings(const YamlNode& kafka, Problems& problems) {
   const auto& spec = kafka["spec"];
   if (!spec["kafka"].is_map()) kafka.at.fail(problems, "Kafka: expected spec.kafka");
   auto settings = flattened(spec["kafka"]["config"]);
+  for (const auto& field : spec["kafka"]["config"].children) {
+    // YAML reads {{ value }} as a map.
+    if (field.is_map() ? flattened(field).all.empty() : has_match(field.text, R"(\{\{|\$[{(])"))
+      settings.set(unreadable_setting(field.key, field.at, "it is a placeholder"));
+  }
   if (spec["zookeeper"].is_null()) settings.set({"process.roles", "broker", kafka.at});
   constexpr auto protocol = "inter.broker.protocol.version";
   if (has_match(settings.value(protocol), R"(^3\.[89])")) {
@@ -91,10 +108,6 @@ Settings strimzi_broker_settings(const YamlNode& kafka, Problems& problems) {
   list_other_fields(spec, "kafka|zookeeper", "Kafka spec", problems);
   list_other_fields(spec["kafka"], "config|replicas|version", "Kafka spec.kafka", problems);
   list_other_fields(spec["zookeeper"], "replicas", "Kafka spec.zookeeper", problems);
-  if (const auto& type = spec["kafka"]["storage"]["type"]; type.text == "ephemeral")
-    type.at.notice(problems,
-                   "ephemeral storage is lost with its pod; a simulated broker keeps its disk "
-                   "unless a fault destroys it");
   return settings;
 }
 
@@ -124,11 +137,17 @@ Settings strimzi_connector_settings(const YamlNode& connector, Problems& problem
   return settings;
 }
 
-TopicDefinition strimzi_topic(const YamlNode& topic) {
-  const auto& spec = topic["spec"];
-  const auto& name = spec["topicName"].is_null() ? topic["metadata"]["name"] : spec["topicName"];
-  return {name.text, spec["partitions"].text, spec["replicas"].text, flattened(spec["config"]),
-          topic.at,  spec["replicas"].at};
+void report_ephemeral_storage(const std::vector<YamlNode>& documents, Problems& problems) {
+  for (const auto* kind : {"Kafka", "KafkaNodePool"}) {
+    for (const auto& resource : resources_of(documents, kind)) {
+      for (const auto& field : flattened(resource["spec"]).all) {
+        if (field.value == "ephemeral" && has_match(field.name, R"(^(kafka\.)?storage\.)"))
+          leave_out_at(field.at, problems,
+                       "ephemeral storage is lost with its pod; a simulated broker keeps its disk "
+                       "unless a fault destroys it");
+      }
+    }
+  }
 }
 
 int strimzi_broker_count(const YamlNode& kafka, const std::vector<YamlNode>& documents,

@@ -21,7 +21,8 @@ std::vector<ComposeService> containers_of(const std::vector<YamlNode>& documents
 Settings strimzi_broker_settings(const YamlNode& kafka, Problems& problems);
 Settings strimzi_worker_settings(const YamlNode& connect, Problems& problems);
 Settings strimzi_connector_settings(const YamlNode& connector, Problems& problems);
-TopicDefinition strimzi_topic(const YamlNode& topic);
+
+void report_ephemeral_storage(const std::vector<YamlNode>& documents, Problems& problems);
 
 /// Of the node pools with the broker role, or else spec.kafka.replicas; zero if neither is there.
 /// `at` gets the place of the number.

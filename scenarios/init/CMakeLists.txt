@@ -7,6 +7,7 @@ add_library(logquake_init
   connector_search.cc
   connectors.cc
   database.cc
+  development.cc
   draft.cc
   environments.cc
   image.cc

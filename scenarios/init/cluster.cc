@@ -4,6 +4,7 @@
 
 #include "scenarios/config/patterns.h"
 #include "scenarios/config/strimzi.h"
+#include "scenarios/init/development.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
@@ -85,6 +86,124 @@ std::vector<std::string> jaas_without_users(const Draft& draft) {
   return lines;
 }
 
+/// The files of the cluster that was chosen; `name` is empty without any.
+struct ClusterSource {
+  std::string name;
+  const Deployment* deployment = nullptr;  // null for server.properties
+  int brokers = 0;
+  bool is_development = true;
+};
+
+ClusterSource cluster_source(const Project& project) {
+  ClusterSource source;
+  if (!project.deployments.empty() && project.deployments.front().has_cluster) {
+    const auto& first = project.deployments.front();
+    source = {first.name, &first, first.brokers, first.is_development};
+  }
+  auto files = project.find(
+      server_properties_files,
+      R"((?m)^\s*(broker|node|log|zookeeper|listeners|num|min|default|offsets|unclean|auto|process)[.=])");
+  prefer(files, [](const auto* each) { return has_production_name(each->name); });
+  prefer(files, [&](const auto* each) { return each->name == project.server_properties; });
+  if (files.empty()) return source;
+  const auto& name = files.front()->name;
+  const bool is_chosen = name == project.server_properties;
+  if (source.deployment != nullptr && !is_chosen &&
+      !(source.is_development && has_production_name(name)))
+    return source;
+  // Kafka's sample file is for one broker; a local cluster has a file for each.
+  auto brokers = static_cast<int>(std::ranges::count_if(files, [&](const auto* each) {
+    return config::path_beside(each->name, ".") == config::path_beside(name, ".");
+  }));
+  if (brokers == 1 && !config::has_match(files.front()->text.text,
+                                         R"((?m)^offsets\.topic\.replication\.factor *= *1\b)"))
+    brokers = 0;
+  return {name, nullptr, brokers,
+          !is_chosen && (has_development_name(name) ||
+                         (brokers > 0 && brokers < 3 && !has_production_name(name)))};
+}
+
+/// Kafka's own defaults give its internal topics three replicas. Returns the error.
+std::string add_assumed_cluster(const ClusterSource& development, Draft& draft) {
+  DraftTable table{
+      .header = "[cluster]",
+      .keys = {{"brokers", "3"}},
+      .text_key = "properties",
+      .guesses = {"3 brokers, 3 replicas and min.insync.replicas=2: no file describes production's "
+                  "cluster (init reads saved kafka-topics --describe output)"},
+      .part = "cluster"};
+  if (development.deployment != nullptr) {
+    table.parts = development.deployment->parts;
+    table.variables = development.deployment->variables;
+  } else if (!development.name.empty()) {
+    table.parts = {development.name};
+  }
+  if (!table.parts.empty()) {
+    table.comment =
+        "development: only topics, partitions, version, listeners and limits come from the files.";
+    table.keys.emplace_back("development", "true");
+  }
+  table.parts.insert(table.parts.end(), {"default.replication.factor=3", "min.insync.replicas=2"});
+  const auto text = draft.text_of(table);
+  if (!text) return text.error().message;
+  if (config::parse_settings(*text).value("process.roles").empty())
+    table.keys.emplace_back("zookeeper", "3");
+  return draft.add(table);
+}
+
+/// Returns the error.
+std::string add_own_cluster(const ClusterSource& source, int brokers, Draft& draft) {
+  const auto* deployment = source.deployment;
+  DraftTable table{
+      .header = "[cluster]", .text_key = "properties", .parts = {source.name}, .part = "cluster"};
+  // Only a compose file leaves the number to the scenario.
+  if (deployment == nullptr || source.brokers == 0 ||
+      deployment->file.format == config::ConfigFile::Format::compose)
+    table.keys = {{"brokers", std::to_string(brokers)}};
+  if (source.brokers == 0)
+    table.guesses.push_back(format("3 brokers: {} does not give their number", source.name));
+  else if (deployment == nullptr)
+    table.guesses.push_back(format("brokers = {}, one for each server.properties", brokers));
+  else if (brokers == 1)
+    draft.guessed(format("that production has one broker, as in {}", source.name));
+  if (deployment != nullptr) {
+    table.parts = deployment->parts;
+    table.variables = deployment->variables;
+    if (table.parts.front().starts_with("---"))
+      table.guesses.push_back(
+          format("the cluster is a copy of what {} renders; run init again after changing it",
+                 deployment->name));
+    if (const auto servers = container_count(with_role(deployment->file.services, Role::zookeeper));
+        servers > 0) {
+      table.keys.emplace_back("zookeeper", std::to_string(servers));
+      table.keys.emplace_back("zoo_cfg", toml_list(deployment->parts));
+    }
+  }
+  cap_replication(table, "offsets.topic.replication.factor", "3", brokers, draft);
+  cap_replication(table, "default.replication.factor", "1", brokers, draft);
+  return draft.add(table);
+}
+
+/// Raises the replication factors that are written for a development cluster.
+void raise_replication(DraftTable& table, const DraftedCluster& cluster, const Draft& draft) {
+  if (cluster.is_local) return;
+  auto readable = table;
+  auto text = draft.text_of(readable);
+  while (!text && draft.repair(readable, text.error().message)) text = draft.text_of(readable);
+  if (!text) return;
+  for (const auto& setting : config::parse_settings(*text).all) {
+    if (!setting.name.ends_with(".replication.factor") || trimmed_value(setting.value) != "1" ||
+        cluster.brokers == 1)
+      continue;
+    const auto line = format("{}={}", setting.name, cluster.safe_replicas());
+    if (cluster.is_assumed && table.header == "[connect]")
+      table.parts.push_back(line);  // part of the cluster's guess
+    else
+      table.override_with(line, format("the 1 in {} is taken for a development value",
+                                       config::base_name(setting.at.file)));
+  }
+}
+
 }  // namespace
 
 bool lacks_sasl_users(const Draft& draft) { return !jaas_without_users(draft).empty(); }
@@ -104,68 +223,46 @@ std::string add_sasl_users(const std::map<std::string, std::string>& passwords, 
 }
 
 DraftedCluster add_cluster(const Project& project, Draft& draft) {
-  const auto* deployment = !project.deployments.empty() && project.deployments.front().has_cluster
-                               ? project.deployments.data()
-                               : nullptr;
-  const auto files = project.find(R"((^|/)server[-_.]?\d*\.properties$)");
-  report_other_services(project, deployment, draft);
-  DraftTable table{.header = "[cluster]", .text_key = "properties"};
-  int brokers = 0;
-  if (deployment != nullptr) {
-    table.parts = deployment->parts;
-    table.variables = deployment->variables;
-    brokers = deployment->brokers;
-    if (table.parts.front().starts_with("---"))
-      table.guesses.push_back(
-          format("the cluster is a copy of what {} renders; run init again after changing it",
-                 deployment->name));
-    if (brokers == 1)
-      draft.guessed(
-          "that production is like this development cluster with one broker; give init "
-          "production's files, or the output of kafka-topics --describe");
-    if (const auto servers = container_count(with_role(deployment->file.services, Role::zookeeper));
-        servers > 0)
-      table.keys = {{"zookeeper", std::to_string(servers)},
-                    {"zoo_cfg", toml_list(deployment->parts)}};
-  } else if (!files.empty()) {
-    table.parts = {files.front()->name};
-    // Kafka's sample file is for one broker; a local cluster has a file for each.
-    if (files.size() > 1 ||
-        config::has_match(files.front()->text.text,
-                          R"((?m)^offsets\.topic\.replication\.factor *= *1\b)")) {
-      brokers = static_cast<int>(std::ranges::count_if(files, [&](const auto* each) {
-        return config::path_beside(each->name, ".") ==
-               config::path_beside(files.front()->name, ".");
-      }));
-      table.guesses.push_back(format("brokers = {}, one for each server.properties", brokers));
+  const auto source = cluster_source(project);
+  report_other_services(project, source.deployment, draft);
+  DraftedCluster cluster{.is_assumed = source.is_development};
+  std::string error;
+  if (source.name.empty() && !project.unread_clusters.empty()) {
+    error = project.unread_clusters.front();
+  } else if (cluster.is_assumed) {
+    if (const auto unread = add_assumed_cluster(source, draft); !unread.empty()) {
+      draft.skipped(format("the development cluster in {}: {}", source.name, unread));
+      error = add_assumed_cluster({}, draft);
+    } else if (!source.name.empty()) {
+      draft.found(
+          format("a development cluster in {}; --environment with that name tests it as it is",
+                 source.name));
     }
+  } else {
+    if (source.brokers > 0) cluster.brokers = source.brokers;
+    cluster.is_local = has_development_name(source.name) ||
+                       (source.deployment == nullptr ? source.brokers > 0
+                                                     : source.deployment->file.format ==
+                                                           config::ConfigFile::Format::compose);
+    error = add_own_cluster(source, cluster.brokers, draft);
+    draft.found(format("Kafka: {} broker{} in {}", cluster.brokers, cluster.brokers == 1 ? "" : "s",
+                       source.name));
   }
-  if (brokers == 0) {
-    brokers = 3;
-    table.guesses.emplace_back("3 brokers");
-  }
-  table.part = "cluster";
-  // Only a compose file leaves the number to the scenario.
-  if (deployment == nullptr || deployment->brokers == 0 ||
-      deployment->file.format == config::ConfigFile::Format::compose)
-    table.keys.insert(table.keys.begin(), {"brokers", std::to_string(brokers)});
-  cap_replication(table, "offsets.topic.replication.factor", "3", brokers, draft);
-  cap_replication(table, "default.replication.factor", "1", brokers, draft);
-  if (table.parts.empty())
-    table.guesses = {"3 brokers with Kafka's default settings: no file configures a broker"};
-  const auto unreadable = table.parts.empty() && !project.unread_clusters.empty()
-                              ? project.unread_clusters.front()
-                              : draft.add(table);
-  if (!unreadable.empty()) {
-    draft.fail(
-        format("your Kafka cluster cannot be read, so no scenario is written: {}", unreadable));
-    return {brokers, true};
-  }
-  if (!table.parts.empty())
-    draft.found(format("Kafka: {} broker{} in {}", brokers, brokers == 1 ? "" : "s",
-                       deployment != nullptr ? deployment->name : table.parts.front()));
-  return {brokers, boolean_value(draft.settings_of("cluster").value("auto.create.topics.enable"))
-                       .value_or(true)};
+  if (!error.empty())
+    draft.fail(format("your Kafka cluster cannot be read, so no scenario is written: {}", error));
+  cluster.creates_topics =
+      boolean_value(draft.settings_of("cluster").value("auto.create.topics.enable")).value_or(true);
+  return cluster;
+}
+
+void assume_replicated_topics(DraftTable& connector, const DraftedCluster& cluster,
+                              const Draft& draft) {
+  const auto& file = connector.parts.front();
+  const bool is_manifest = config::has_match(file, R"(^(?!.*compose).*\.ya?ml$)");
+  if (file.find('\n') != std::string::npos) return;  // rendered by Helm or Kustomize
+  if (has_development_name(file) ||
+      (cluster.is_assumed && !is_manifest && !has_production_name(file)))
+    raise_replication(connector, cluster, draft);
 }
 
 void add_workers(const Project& project, const DraftedCluster& cluster, Draft& draft) {
@@ -183,6 +280,11 @@ void add_workers(const Project& project, const DraftedCluster& cluster, Draft& d
     if (config::has_match(files.front()->text.text, R"((?m)^offset\.storage\.file)"))
       table.keys = {{"standalone", "true"}};
   }
+  if (deployment != nullptr
+          ? deployment->is_development
+          : !files.empty() && (has_development_name(files.front()->name) ||
+                               (cluster.is_assumed && !has_production_name(files.front()->name))))
+    raise_replication(table, cluster, draft);
   for (const auto* store : {"config", "offset", "status"})
     cap_replication(table, format("{}.storage.replication.factor", store), "1", cluster.brokers,
                     draft);

@@ -70,6 +70,7 @@ class PipelineDraft {
     if (connectors_.empty()) return {};
     for (const auto& host : order_) servers_.at(host)->finish();
     add_workers(project_, cluster, draft_);
+    for (auto& connector : connectors_) assume_replicated_topics(connector.table, cluster, draft_);
     for (auto& connector : connectors_) add_connector(connector);
     if (!cluster.creates_topics) add_topics();
     return add_workloads();

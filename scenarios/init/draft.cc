@@ -159,12 +159,16 @@ std::string Draft::covers_entry(const std::string& line) const {
              : format("{{ text = {}, {} }}", toml_text(line), subject->second);
 }
 
-std::vector<std::string> Draft::outside_files() const {
+std::vector<std::string> Draft::files() const {
   Problems problems(file_);
   static_cast<void>(imported(result_.toml, problems));
-  auto files = files_read(problems);
-  std::erase_if(files, [](const std::string& path) { return !path.starts_with("../"); });
-  return files;
+  return files_read(problems);
+}
+
+std::vector<std::string> Draft::outside_files() const {
+  auto outside = files();
+  std::erase_if(outside, [](const std::string& path) { return !path.starts_with("../"); });
+  return outside;
 }
 
 bool Draft::repair(DraftTable& table, const std::string& message) const {

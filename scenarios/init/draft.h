@@ -84,6 +84,8 @@ class Draft {
   std::string covers_entry(const std::string& line) const;
   void fail(std::string why) { result_.error = std::move(why); }
   const ScenarioDraft& result() const { return result_; }
+  /// The files that the scenario reads, relative to the project.
+  std::vector<std::string> files() const;
   /// The files outside the project that the scenario reads.
   std::vector<std::string> outside_files() const;
   /// "FILE:LINE: MESSAGE", relative to the project.

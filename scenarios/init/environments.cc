@@ -6,6 +6,7 @@
 #include "scenarios/config/importers.h"
 #include "scenarios/config/patterns.h"
 #include "scenarios/config/strimzi.h"
+#include "scenarios/init/development.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
@@ -140,15 +141,13 @@ std::vector<Deployment> combined(const Project& project) {
   return all;
 }
 
-void report_unread_clusters(Project& project, Draft& draft) {
+void report_unread_clusters(const Project& project, Draft& draft) {
   for (
       const auto* file : project.find(
           R"(\.tf$)",
           R"re(resource\s+"(?!confluent)\w*(_kafka|kafka_cluster|msk_serverless_cluster)"|chart\s*=\s*"[^"]*kafka")re")) {
-    project.unread_clusters.push_back(
-        file->name +
-        ": of Terraform's clusters, only provisioned MSK and Confluent Cloud are read");
-    draft.skipped(project.unread_clusters.back());
+    draft.skipped(file->name +
+                  ": of Terraform's clusters, only provisioned MSK and Confluent Cloud are read");
   }
   for (const auto& each : project.deployments) {
     if (each.file.format == FileFormat::other_yaml && !each.has_cluster &&
@@ -198,11 +197,12 @@ void choose_environment(const std::string& wanted, Project& project, Draft& draf
     return each.file.format == FileFormat::other_yaml && charts.contains(folder_of(each.name));
   });
   all = combined(project);
+  for (auto& each : all) each.is_development = is_for_development(each, project);
   std::ranges::stable_sort(all, std::greater<>(), [](const Deployment& each) {
     if (!each.has_cluster)
-      return std::tuple(false, !is_test_file(each.name), false, false, 0, false);
-    return std::tuple(true, !is_test_file(each.name), each.file.format == FileFormat::described,
-                      has_match(each.name, R"((?i)(?<![a-z])(prod|production|prd)(?![a-z]))"),
+      return std::tuple(false, !is_test_file(each.name), false, false, false, 0, false);
+    return std::tuple(true, !is_test_file(each.name), !each.is_development,
+                      each.file.format == FileFormat::described, has_production_name(each.name),
                       each.brokers == 0 && each.file.format != FileFormat::kubernetes
                           ? 3
                           : std::min(each.brokers, 3),
@@ -221,7 +221,10 @@ void choose_environment(const std::string& wanted, Project& project, Draft& draf
     const auto fits = [&](const Deployment& each) {
       return each.has_cluster && each.name.find(name) != std::string::npos;
     };
-    if (profiles.contains(name))
+    if (has_match(name, server_properties_files) &&
+        std::ranges::count(project.files, name, &ProjectFile::name) > 0)
+      project.server_properties = name;
+    else if (profiles.contains(name))
       project.profile = name;
     else if (std::ranges::none_of(all, fits))
       return draft.fail(format("--environment: expected {}, found \"{}\"",
@@ -229,13 +232,20 @@ void choose_environment(const std::string& wanted, Project& project, Draft& draf
                                name));
     prefer(all, fits);
     prefer(all, [&](const Deployment& each) { return each.has_cluster && each.name == name; });
+    // The profile "docker" does not mean docker-compose.yml.
+    if (!all.empty() && fits(all.front()) &&
+        (!profiles.contains(name) || has_development_name(name)))
+      all.front().is_development = false;
   }
   for (const auto& each : all) {
     if (each.has_cluster && names.size() > 1)
       draft.list_environment(
           format("{}: {} broker{}{}", each.name,
                  each.brokers == 0 ? "an unknown number of" : std::to_string(each.brokers),
-                 each.brokers == 1 ? "" : "s", &each == all.data() ? " (taken)" : ""));
+                 each.brokers == 1 ? "" : "s",
+                 each.is_development   ? " (development)"
+                 : &each == all.data() ? " (taken)"
+                                       : ""));
   }
   if (!profiles.empty())
     draft.list_environment(

@@ -61,7 +61,7 @@ ScenarioDraft draft_scenario(const std::string& folder, const Catalog& catalog,
   auto application = find_application(project, draft);
   add_observed_names(folder, application, draft);
   if (!draft.result().error.empty()) return draft.result();
-  add_topics(project, application.topics(), draft);
+  add_topics(project, cluster, application.topics(), draft);
   std::vector<std::string> consumed;
   for (const auto& group : application.groups)
     consumed.insert(consumed.end(), group.topics.begin(), group.topics.end());

@@ -2,12 +2,17 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <fstream>
 #include <tuple>
 
 #include "harness/document/text_files.h"
+#include "scenarios/config/cluster_definition.h"
+#include "scenarios/config/damage.h"
 #include "scenarios/config/patterns.h"
 #include "scenarios/config/strimzi.h"
+#include "scenarios/init/development.h"
 #include "sim/base/format.h"
+#include "sim/base/setting_values.h"
 
 namespace logquake::scenario::init {
 namespace {
@@ -18,6 +23,42 @@ using config::Role;
 namespace fs = std::filesystem;
 
 constexpr std::string_view settings_files = R"((?i)\.(ya?ml|json|properties|sql|cnf)$)";
+
+constexpr std::string_view saved_outputs = R"(\.(txt|out|log|describe)$)";
+
+/// The ASCII in the first MiB of a file that cannot be read as text.
+std::string legible_part(const fs::path& path) {
+  std::string bytes(std::size_t{1} << 20, '\0');
+  std::ifstream(path, std::ios::binary).read(bytes.data(), std::ssize(bytes));
+  std::erase_if(bytes, [](char c) { return c == '\0' || static_cast<unsigned char>(c) >= 0x80; });
+  return bytes;
+}
+
+bool may_be_deployment(const std::string& name, const std::string& text) {
+  if (name.ends_with(".tf"))
+    return has_match(text, R"(number_of_broker_nodes|confluent_kafka_cluster"|_topic")");
+  if (has_match(name, saved_outputs))
+    return config::is_described_cluster(text) && !has_match(name, "(?i)readme|notes|(^|/)docs?/");
+  if (!has_match(name, R"((?i)(?<!compose\.override)\.ya?ml$)")) return false;
+  if (has_match(name, "(^|/)templates/"))
+    return has_match(text, R"(strimzi\.io|KAFKA_\w*LISTENERS)");
+  return has_match(config::base_name(name), "values|compose") ||
+         has_match(
+             text,
+             R"(image:|services:|strimzi\.io|(?m)^include:|^kraft:|^controller:|kind: *"?(ConfigMap|(Kafka)?Topic|ClowdApp))");
+}
+
+/// By its words, for a file that cannot be parsed.
+bool defines_brokers(const std::string& name, const std::string& text) {
+  return has_match(name, R"(\.(ya?ml|tf)$)") &&
+         (has_match(text,
+                    R"((?i)image:.*kafka|kind: *Kafka\s|KAFKA_\w*LISTENERS|"aws_msk_cluster")") ||
+          (has_match(config::base_name(name), "values") &&
+           has_match(name + "\n" + text, R"((?m)\A.*kafka|^(cp-)?kafka:|^kraft:)") &&
+           has_match(
+               text,
+               R"((?m)^\s*(controller|kraft|zookeeper|\w*Configuration|configurationOverrides|extraConfig):)")));
+}
 
 bool is_inside(const fs::path& path, const fs::path& folder) {
   std::error_code ignored;
@@ -32,7 +73,9 @@ bool is_foreign_folder(const fs::path& path, const std::string& name, Draft& dra
     std::error_code ignored;
     return fs::exists(path / file, ignored);
   };
-  if (has_match(name, R"((^|/)(\.(?!docker|devcontainer)[^/]*|node_modules|venv|site-packages)$)"))
+  if (has_match(
+          name,
+          R"((^|/)(\.(?!docker|devcontainer|nais|k8s|helm$|deploy)[^/]*|node_modules|venv|site-packages)$)"))
     return true;
   if ((has("result.json") && has("scenario.toml")) || has("hunt.jsonl") || has("advice.json"))
     return true;
@@ -52,7 +95,7 @@ std::vector<std::string> candidate_files(const std::string& folder, Draft& draft
   constexpr std::uintmax_t most_bytes = 1 << 20;
   const auto wanted =
       Regex::parse(
-          R"([^\x00-\x1f]*(\.(ya?ml|json|properties|sql|cnf|md|txt|sh|http|py|[mc]?[jt]s|go|java|kts?|scala|groovy|cs|rs|rb|php|template|tpl|example|tf|tfvars|toml|ini|cfg|conf|env[\w.-]*|gradle|sbt|csproj|out|describe)|Makefile|Procfile|Dockerfile[\w.-]*|pom\.xml|go\.mod|(poetry|uv)\.lock))",
+          R"([^\x00-\x1f]*(\.(ya?ml|json|properties|sql|cnf|md|txt|sh|http|py|[mc]?[jt]s|go|java|kts?|scala|groovy|cs|rs|rb|php|template|tpl|example|tf|tfvars|toml|ini|cfg|conf|env[\w.-]*|gradle|sbt|csproj|out|describe|j2|jinja2?|tmpl|gotmpl|tftpl|erb|hcl|jsonnet|libsonnet|cue)|(topic|broker|describe|prod)[\w-]*\.log|Makefile|Procfile|Dockerfile[\w.-]*|pom\.xml|go\.mod|(poetry|uv)\.lock))",
           Regex::Case::ignored)
           .value();
   std::vector<std::string> names;
@@ -72,7 +115,11 @@ std::vector<std::string> candidate_files(const std::string& folder, Draft& draft
     if (is_folder && entry->is_symlink(ignored)) {
       draft.skipped(name + "/: a link to a folder is not followed");
     } else if (is_folder) {
-      if (is_foreign_folder(entry->path(), name, draft)) entry.disable_recursion_pending();
+      std::error_code denied;
+      if (is_foreign_folder(entry->path(), name, draft))
+        entry.disable_recursion_pending();
+      else if (const fs::directory_iterator inside(entry->path(), denied); denied)
+        draft.skipped(format("{}/: {}", name, denied.message()));
     } else if (!wanted.matches(name)) {
       continue;
     } else if (entry->is_symlink(ignored) && !is_inside(entry->path(), folder)) {
@@ -82,7 +129,9 @@ std::vector<std::string> candidate_files(const std::string& folder, Draft& draft
     } else if (entry->file_size(ignored) <=
                (name.ends_with(".sql") ? most_text_bytes : most_bytes)) {
       names.push_back(name);
-    } else if (has_match(name, settings_files)) {
+    } else if (has_match(name, settings_files) ||
+               (!is_test_file(name) && !name.ends_with(".md") &&
+                config::looks_relevant(name, legible_part(entry->path())))) {
       draft.skipped(format("{}: it is larger than {} MiB", name,
                            (name.ends_with(".sql") ? most_text_bytes : most_bytes) >> 20));
     }
@@ -139,18 +188,16 @@ Project::Project(const std::string& folder, Draft& draft) {
 void Project::read(const std::string& folder, const std::string& name, Draft& draft) {
   Problems problems(config::path_beside(folder + "/", "logquake.toml"));
   auto text = config::load_file(config::path_beside(problems.file(), name), {}, problems);
-  const bool is_yaml = text && has_match(name, R"((?i)(?<!compose\.override)\.ya?ml$)");
-  const auto* mark =
-      !is_yaml
-          ? (name.ends_with(".tf") ? R"(number_of_broker_nodes|confluent_kafka_cluster"|_topic")"
-             : has_match(name, R"(\.(txt|out|describe)$)")
-                 ? R"(\A(?:[$#].*\n|\s)*+(Topic:|\w+ configs for))"
-                 : "(*FAIL)")
-      : has_match(name, "(^|/)templates/") ? R"(strimzi\.io|KAFKA_\w*LISTENERS)"
-      : has_match(config::base_name(name), "values")
-          ? ""
-          : R"(image:|services:|strimzi\.io|(?m)^include:|^kraft:|^controller:|kind: ConfigMap)";
-  if (text && has_match(text->text, mark)) {
+  const auto content = text ? text->text : legible_part(fs::path(folder) / name);
+  const bool matters = !is_test_file(name) && !name.ends_with(".md");
+  const bool is_relevant = matters && config::looks_relevant(name, content);
+  const bool is_template = has_match(name, "(^|/)templates/");
+  if (matters) {
+    for (const auto& damage : problems.left_out()) draft.skipped(damage);
+  }
+  if (text && is_relevant && trimmed_value(content).empty())
+    draft.skipped(name + ": the file is empty");
+  if (text && may_be_deployment(name, content)) {
     // A fresh clone has only the example of its .env file.
     std::vector<std::string> examples;
     config::Settings variables;
@@ -167,18 +214,26 @@ void Project::read(const std::string& folder, const std::string& name, Draft& dr
     if (file.needs_helm)
       file.at.fail(problems,
                    "this template needs Helm: install helm, or save the output of `helm template`");
-    if (problems.empty()) {
-      deployments.push_back({name, std::move(file), {name}, examples});
-    } else if (has_match(text->text, R"((?i)image:.*kafka|kind: *Kafka\s|KAFKA_\w*LISTENERS)")) {
-      unread_clusters.push_back(draft.described(problems.sorted().front()));
-    }
+    if (problems.empty()) deployments.push_back({name, std::move(file), {name}, examples});
+  } else if (text && is_relevant && !is_template &&
+             has_match(config::base_name(name), R"(^(?!application|bootstrap).*\.ya?ml$)")) {
+    // The search for a client's settings ignores syntax errors. Spring's files have their own reader.
+    static_cast<void>(config::parse_yaml(*text, problems));
   }
 
+  const bool is_binary = !text;
   if (text) files.push_back({name, std::move(*text)});
-  if (problems.empty() || !has_match(name, settings_files) || has_match(name, "(^|/)templates/"))
+  if (problems.empty()) return;
+  auto why = draft.described(problems.sorted().front());
+  if (!why.starts_with(name)) why = format("{}: {}", name, why);
+  if (defines_brokers(name, content) && !has_development_name(name)) unread_clusters.push_back(why);
+  // add_rendered() reports the templates that Helm cannot render either.
+  if (is_template && !is_binary &&
+      config::is_file(format("{}/{}Chart.yaml", folder, name.substr(0, name.rfind("templates/")))))
     return;
-  const auto why = draft.described(problems.sorted().front());
-  draft.skipped(why.starts_with(name) ? why : format("{}: {}", name, why));
+  if (has_match(name, settings_files) || is_relevant ||
+      (matters && !has_match(name, R"(\.(out|[mc]?[jt]s)$)")))
+    draft.skipped(why);
 }
 
 std::vector<const ProjectFile*> Project::find(std::string_view name,

@@ -33,8 +33,11 @@ struct Deployment {
   std::vector<std::string> parts{name};
   std::vector<std::string> variables{};
   bool has_cluster = false;
-  int brokers = 0;  // zero: not known
+  int brokers = 0;              // zero: not known
+  bool is_development = false;  // and --environment has not selected it
 };
+
+inline constexpr std::string_view server_properties_files = R"((^|/)server[-_.]?\d*\.properties$)";
 
 bool is_test_file(const std::string& name);
 
@@ -51,7 +54,8 @@ struct Project {
   std::vector<Deployment> deployments;       // the chosen one first
   std::vector<std::string> unread_clusters;  // "FILE: why", of files that define brokers
 
-  std::string profile;  // Spring's, if the user has chosen one
+  std::string server_properties;  // the file, if the user has chosen it as the cluster
+  std::string profile;            // Spring's, if the user has chosen one
   config::Symbols symbols;
 
  private:
