@@ -19,6 +19,7 @@ constexpr std::string_view line_formats = R"(\.(ya?ml|properties|cnf|conf|tfvars
 constexpr std::string_view cut_line = "the file ends in the middle of a line";
 
 constexpr DamageSign damage_signs[] = {
+    {R"(^(?!outputs?\.tf|__init__))", R"(\A\s*+\z)", "the file is empty"},
     {R"((?<!\.md)$)", "(?m)^<{7} ", "a merge conflict"},
     {R"((?<!\.md)$)", R"((?m)^(?![ \t]*(\*|-- ))(?:(?!/[/*])[^#\n\x{fffd}])*+\x{fffd})",
      "bytes that are no text"},
@@ -33,6 +34,7 @@ constexpr DamageSign damage_signs[] = {
      cut_line},
     {R"(\.sh$)", R"((\\\s*|--create(?:\\\n|.)*\s--(?!if-not-exists|create)[\w-]*[ =]?)\z)",
      "the file ends in the middle of a command"},
+    {R"(\.properties$|\.env$)", R"((?m)(?<!\\\n)^[{"<][^=\n]*=)", "a stray character in a key"},
     {R"(^pom\.xml$)", R"((?s)\A(?!.*</project>)\s*<)", "<project> is not closed"}};
 
 std::optional<Location> unclosed_bracket(const PlacedText& text) {
@@ -57,18 +59,9 @@ void leave_out_at(const Location& at, Problems& problems, const std::string& mes
   problems.leave_out(name.empty() ? message : format("{}:{}: {}", name, at.place.line, message));
 }
 
-bool looks_relevant(const std::string& file, std::string_view text) {
-  return has_match(
-             base_name(file),
-             R"((?i)^(application|values|server|\.env|Chart\.|prod\b|pom\.xml)|compose\b|kafka|topic|broker|connector|producer|consumer|\.(tfvars|describe)$)") ||
-         has_match(
-             text,
-             R"((?i)kafka|sarama|aws_msk|connector\.class|insync|PartitionCount|configs for |\backs\b)");
-}
-
 void report_damage(const PlacedText& text, Problems& problems) {
   const auto file = location_in(text).file;
-  if (file.empty() || file.ends_with(".sql") || !looks_relevant(file, text.text)) return;
+  if (file.empty() || file.ends_with(".sql")) return;
   const auto report = [&](const Location& at, std::string_view what) {
     leave_out_at(at, problems, format("{}; settings may be missing", what));
   };

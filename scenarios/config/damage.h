@@ -11,11 +11,7 @@ namespace logquake::scenario::config {
 /// Leaves out "FILE:LINE: MESSAGE", with the file's name relative to the scenario.
 void leave_out_at(const Location& at, Problems& problems, const std::string& message);
 
-/// Leaves out the first sign in a file that mentions Kafka or is named like its configuration.
-/// A cut that leaves a well-formed file has none.
+/// Leaves out the first such sign. A cut that leaves a well-formed file has none.
 void report_damage(const PlacedText& text, Problems& problems);
-
-/// Whether the name or the text suggests that the file matters to a Kafka pipeline.
-bool looks_relevant(const std::string& file, std::string_view text);
 
 }  // namespace logquake::scenario::config

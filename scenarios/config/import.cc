@@ -246,8 +246,6 @@ class DocumentImport {
         parts.erase(parts.begin() + 1);
       for (const auto& part : parts) {
         if (with_role(part.services, Role::mysql).size() == 1) compose_with_mysql_ = part.text;
-        if (!part.at.file.empty() && trimmed_value(part.text.text).empty())
-          part.at.notice(problems_, format("{}: the file is empty", site.path));
       }
       PlacedText text;
       if (written.is(Value::Kind::text) && is_native(parts.front(), key) &&

@@ -12,7 +12,6 @@
 #include "scenarios/config/strimzi.h"
 #include "scenarios/init/development.h"
 #include "sim/base/format.h"
-#include "sim/base/setting_values.h"
 
 namespace logquake::scenario::init {
 namespace {
@@ -26,12 +25,31 @@ constexpr std::string_view settings_files = R"((?i)\.(ya?ml|json|properties|sql|
 
 constexpr std::string_view saved_outputs = R"(\.(txt|out|log|describe)$)";
 
+/// Unlike load_file(), it does not look for damage: most files of a project do not matter.
+std::optional<PlacedText> project_text(const std::string& path, Problems& problems) {
+  Problems own(path);
+  auto text = read_plain_text(path, own);
+  problems.take(own, true);
+  if (!text) return std::nullopt;
+  return PlacedText{std::move(*text), {1, 1}, std::make_shared<const TextSource>(TextSource{path})};
+}
+
 /// The ASCII in the first MiB of a file that cannot be read as text.
 std::string legible_part(const fs::path& path) {
   std::string bytes(std::size_t{1} << 20, '\0');
   std::ifstream(path, std::ios::binary).read(bytes.data(), std::ssize(bytes));
   std::erase_if(bytes, [](char c) { return c == '\0' || static_cast<unsigned char>(c) >= 0x80; });
   return bytes;
+}
+
+/// Whether the name or the text suggests that the file matters to a Kafka pipeline.
+bool looks_relevant(const std::string& file, std::string_view text) {
+  return has_match(
+             config::base_name(file),
+             R"((?i)^(application|values|server.*ties$|\.env|Chart\.|prod\b|pom\.xml)|compose\b|kafka|topic|broker|connector|producer|consumer|\.(tfvars|describe)$)") ||
+         has_match(
+             text,
+             R"((?i)kafka|sarama|aws_msk|connector\.class|insync|PartitionCount|configs for |\backs\b)");
 }
 
 bool may_be_deployment(const std::string& name, const std::string& text) {
@@ -95,7 +113,7 @@ std::vector<std::string> candidate_files(const std::string& folder, Draft& draft
   constexpr std::uintmax_t most_bytes = 1 << 20;
   const auto wanted =
       Regex::parse(
-          R"([^\x00-\x1f]*(\.(ya?ml|json|properties|sql|cnf|md|txt|sh|http|py|[mc]?[jt]s|go|java|kts?|scala|groovy|cs|rs|rb|php|template|tpl|example|tf|tfvars|toml|ini|cfg|conf|env[\w.-]*|gradle|sbt|csproj|out|describe|j2|jinja2?|tmpl|gotmpl|tftpl|erb|hcl|jsonnet|libsonnet|cue)|(topic|broker|describe|prod)[\w-]*\.log|Makefile|Procfile|Dockerfile[\w.-]*|pom\.xml|go\.mod|(poetry|uv)\.lock))",
+          R"([^\x00-\x1f]*(\.(ya?ml|json|properties|sql|cnf|md|txt|sh|http|py|[mc]?[jt]s|go|java|kts?|scala|groovy|cs|rs|rb|php|template|tpl|example|tf|tfvars|toml|ini|cfg|conf|env[\w.-]*|gradle|sbt|csproj|out|describe|j2|jinja2?|tmpl|gotmpl|tftpl|erb|hcl|jsonnet|libsonnet|cue)|(topic|broker|describe|prod)[\w-]*\.log|Makefile|Procfile|Pipfile|(Pipfile|pdm)\.lock|gradle\.lockfile|Dockerfile[\w.-]*|pom\.xml|go\.mod|(poetry|uv)\.lock))",
           Regex::Case::ignored)
           .value();
   std::vector<std::string> names;
@@ -131,7 +149,7 @@ std::vector<std::string> candidate_files(const std::string& folder, Draft& draft
       names.push_back(name);
     } else if (has_match(name, settings_files) ||
                (!is_test_file(name) && !name.ends_with(".md") &&
-                config::looks_relevant(name, legible_part(entry->path())))) {
+                looks_relevant(name, legible_part(entry->path())))) {
       draft.skipped(format("{}: it is larger than {} MiB", name,
                            (name.ends_with(".sql") ? most_text_bytes : most_bytes) >> 20));
     }
@@ -187,16 +205,13 @@ Project::Project(const std::string& folder, Draft& draft) {
 
 void Project::read(const std::string& folder, const std::string& name, Draft& draft) {
   Problems problems(config::path_beside(folder + "/", "logquake.toml"));
-  auto text = config::load_file(config::path_beside(problems.file(), name), {}, problems);
+  auto text = project_text(config::path_beside(problems.file(), name), problems);
   const auto content = text ? text->text : legible_part(fs::path(folder) / name);
   const bool matters = !is_test_file(name) && !name.ends_with(".md");
-  const bool is_relevant = matters && config::looks_relevant(name, content);
+  const bool is_relevant = matters && looks_relevant(name, content);
   const bool is_template = has_match(name, "(^|/)templates/");
-  if (matters) {
-    for (const auto& damage : problems.left_out()) draft.skipped(damage);
-  }
-  if (text && is_relevant && trimmed_value(content).empty())
-    draft.skipped(name + ": the file is empty");
+  if (text && is_relevant && !is_template) config::report_damage(*text, problems);
+  for (const auto& damage : problems.left_out()) draft.skipped(damage);
   if (text && may_be_deployment(name, content)) {
     // A fresh clone has only the example of its .env file.
     std::vector<std::string> examples;

@@ -80,6 +80,10 @@ if(LOGQUAKE_BUILD_TESTS)
       COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/function_size_test.sh $<TARGET_FILE:logquake>)
     set_tests_properties(program.HasNoOversizedFunction PROPERTIES LABELS unit)
   endif()
+  add_test(NAME init.DamagedFilesNeverPassSilently
+    COMMAND /usr/bin/python3 -B ${PROJECT_SOURCE_DIR}/scenarios/init/damaged_files_test.py)
+  set_tests_properties(init.DamagedFilesNeverPassSilently PROPERTIES
+    ENVIRONMENT LOGQUAKE=$<TARGET_FILE:logquake> LABELS "scenario;slow" TIMEOUT 900)
   add_test(NAME program.CompletesInBash
     COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/completion_test.sh $<TARGET_FILE:logquake>)
   add_test(NAME program.FindsItsCommit COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/commit_test.sh ${CMAKE_COMMAND})
