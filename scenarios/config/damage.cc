@@ -19,7 +19,7 @@ constexpr std::string_view line_formats = R"(\.(ya?ml|properties|cnf|conf|tfvars
 constexpr std::string_view cut_line = "the file ends in the middle of a line";
 
 constexpr DamageSign damage_signs[] = {
-    {R"(^(?!outputs?\.tf|__init__))", R"(\A\s*+\z)", "the file is empty"},
+    {R"(^(?!(outputs?|variables)\.tf|__init__))", R"(\A\s*+\z)", "the file is empty"},
     {R"((?<!\.md)$)", "(?m)^<{7} ", "a merge conflict"},
     {R"((?<!\.md)$)", R"((?m)^(?![ \t]*(\*|-- ))(?:(?!/[/*])[^#\n\x{fffd}])*+\x{fffd})",
      "bytes that are no text"},
@@ -30,7 +30,7 @@ constexpr DamageSign damage_signs[] = {
      R"((?mi)^(?!.*(pass|secret|token|key|user))[\w.-]+ *=? *\z)", cut_line},
     // `- kafka` and a volume's `data:` are usual last lines.
     {R"(\.ya?ml$)",
-     R"((?m)^( *[A-Za-z][\w.-]*=?| {4,}[\w.-]+:| *[\w-]*[.A-Z][\w.-]*:| *- [A-Z_]+=?) *\z)",
+     R"((?m)^( *[A-Za-z][\w.-]*=?| {4,}[\w.-]+:| *(spec|config|replicas|replication|partitions|acks):| *[\w-]*[.A-Z][\w.-]*:| *- [A-Z_]+=?) *\z)",
      cut_line},
     {R"(\.sh$)", R"((\\\s*|--create(?:\\\n|.)*\s--(?!if-not-exists|create)[\w-]*[ =]?)\z)",
      "the file ends in the middle of a command"},

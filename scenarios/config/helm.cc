@@ -73,12 +73,13 @@ class ChartReading {
   }
 
   ClusterDefinition cluster{.has_cluster = true};
-  Settings ignored;  // keys without effect
+  Settings ignored;  // keys without effect, and why
   Settings without_disks;
 
  private:
   void ignore(const YamlNode& node) {
-    if (is_filled(node)) ignored.set({node.key, {}, node.at});
+    if (is_filled(node))
+      ignored.set({node.key, format("in Bitnami's chart {}", generation_.name), node.at});
   }
 
   int count(const YamlNode& node, int otherwise) {
@@ -116,7 +117,7 @@ class ChartReading {
     } else {
       for (const auto& field : chart_["broker"].children) {
         if (is_filled(field) && has_match(field.key, "(?i)config|extraEnvVars"))
-          ignored.set({format("broker.{} (there are no such pods)", field.key), {}, field.at});
+          ignored.set({"broker." + field.key, "without broker pods", field.at});
       }
     }
     // The controllers elect the leaders, also where they are no brokers.
@@ -263,8 +264,7 @@ ClusterDefinition helm_cluster(const YamlNode& values, Problems& problems) {
 
   const auto version = generations.front()->name;
   for (const auto& key : reading.ignored.all)
-    leave_out_at(key.at, problems,
-                 format("{} has no effect in Bitnami's chart {}", key.name, version));
+    leave_out_at(key.at, problems, format("{} has no effect {}", key.name, key.value));
   if (pinned == nullptr && chart["configurationOverrides"].is_null()) {
     const auto newest = ChartReading(chart, chart_32).ignored.all;
     const auto lost = std::ranges::find_if(

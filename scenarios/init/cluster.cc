@@ -280,11 +280,14 @@ void add_workers(const Project& project, const DraftedCluster& cluster, Draft& d
     if (config::has_match(files.front()->text.text, R"((?m)^offset\.storage\.file)"))
       table.keys = {{"standalone", "true"}};
   }
-  if (deployment != nullptr
-          ? deployment->is_development
-          : !files.empty() && (has_development_name(files.front()->name) ||
-                               (cluster.is_assumed && !has_production_name(files.front()->name))))
-    raise_replication(table, cluster, draft);
+  if (!table.parts.empty()) {
+    const auto& name = deployment != nullptr ? deployment->name : table.parts.front();
+    const bool looks_local = deployment != nullptr
+                                 ? deployment->file.format == config::ConfigFile::Format::compose
+                                 : cluster.is_assumed;
+    if (has_development_name(name) || (looks_local && !has_production_name(name)))
+      raise_replication(table, cluster, draft);
+  }
   for (const auto* store : {"config", "offset", "status"})
     cap_replication(table, format("{}.storage.replication.factor", store), "1", cluster.brokers,
                     draft);

@@ -137,7 +137,9 @@ std::vector<Deployment> combined(const Project& project) {
     all.push_back(std::move(base));
     std::ranges::move(variants, std::back_inserter(all));
   }
-  std::erase_if(all, [&](const Deployment& each) { return absorbed.contains(each.name); });
+  std::erase_if(all, [&](const Deployment& each) {
+    return absorbed.contains(each.name) || absorbed.contains(each.parts.front());
+  });
   return all;
 }
 
