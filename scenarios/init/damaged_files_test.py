@@ -203,7 +203,8 @@ class DamagedFiles(unittest.TestCase):
                     self.assertTrue(lossy in outcome.settings or Path(name).name in told, told)
 
     def test_names_are_decoded(self) -> None:
-        for encoding, group in ("cp949", "주문처리갂똠힣漢"), ("latin-1", "größe"), ("latin-1", "Än"):
+        groups = ("cp949", "주문처리갂똠힣漢"), ("latin-1", "größe"), ("latin-1", "Än")
+        for encoding, group in groups:
             text = f"spring.kafka.consumer.group-id={group}\n".encode(encoding)
             self.assertIn(f"group {group}", str(drafted({"application.properties": text}).gaps))
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "scenarios/config/kafka_images.h"
 #include "scenarios/config/patterns.h"
 
 namespace logquake::scenario::init {
@@ -26,6 +27,17 @@ bool is_shipped_product(const Deployment& compose, const Project& project) {
          beside("README.md", R"((?im)^# .*(self.?host|on.?prem))");
 }
 
+/// Three brokers alone are only a larger laptop: someone must have decided about durability.
+bool mirrors_production(const Deployment& compose) {
+  const auto brokers = with_role(compose.file.services, config::Role::broker);
+  if (brokers.empty() || compose.brokers < 3) return false;
+  Problems ignored("");
+  const auto settings = config::broker_settings_of(brokers.front(), ignored);
+  return settings.value("default.replication.factor", "1") != "1" ||
+         settings.value("min.insync.replicas", "1") != "1" ||
+         settings.value("unclean.leader.election.enable") == "true";
+}
+
 }  // namespace
 
 bool has_production_name(const std::string& name) {
@@ -47,8 +59,9 @@ bool is_for_development(const Deployment& deployment, const Project& project) {
   // A subchart that is off by default is there for trials; production brings its own cluster.
   if (deployment.file.format == config::ConfigFile::Format::other_yaml)
     return deployment.file.documents.front()["kafka"]["enabled"].text == "false";
-  return deployment.file.format == config::ConfigFile::Format::compose && deployment.brokers < 3 &&
-         !has_production_name(deployment.name) && !is_shipped_product(deployment, project);
+  return deployment.file.format == config::ConfigFile::Format::compose &&
+         !mirrors_production(deployment) && !has_production_name(deployment.name) &&
+         !is_shipped_product(deployment, project);
 }
 
 }  // namespace logquake::scenario::init

@@ -94,7 +94,10 @@ std::vector<FoundTopic> find_topics(const Project& project, const DraftedCluster
   }
   add_scripts(R"((?i)readme\.md$)");
   if (cluster.is_local) {
-    for (auto& each : found) each.is_development = false;
+    for (auto& each : found)
+      each.is_development &= cluster.brokers >= 3 &&
+                             !(parse_number<int>(each.definition.replicas) > 1) &&
+                             (has_development_name(each.file) || each.file.ends_with(".md"));
   } else {
     prefer(found, [](const FoundTopic& each) { return has_production_name(each.file); });
     prefer(found, [](const FoundTopic& each) { return !each.is_development; });
