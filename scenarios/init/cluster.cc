@@ -127,7 +127,7 @@ ClusterSource cluster_source(const Project& project) {
 std::string add_assumed_cluster(const ClusterSource& development, Draft& draft) {
   DraftTable table{
       .header = "[cluster]",
-      .keys = {{"brokers", "3"}},
+      .keys = {{"brokers", "3"}, {"assumed", "true"}},
       .text_key = "properties",
       .guesses = {"3 brokers, 3 replicas and min.insync.replicas=2: no file describes production's "
                   "cluster (init reads saved kafka-topics --describe output)"},

@@ -122,6 +122,9 @@ std::vector<Choice> cluster_keys() {
          "the feature of KIP-966"},
         number_key("racks", 0, most_brokers, "0",
                    "number of racks, named `rack-1` and so on; brokers are assigned round-robin"),
+        boolean_key("assumed", false,
+                    "whether the cluster is a guess: `aimed` then takes down one broker at a time, "
+                    "unless a topic has unsafe settings"),
         boolean_key("administered", false,
                     "whether random admin operations (`deed`) also add partitions, reassign them "
                     "and change topic settings"),

@@ -259,19 +259,21 @@ Duration cut_database_power(AttackScript& script) {
   return back + 2s;
 }
 
-void add_broker_attacks(const KafkaPlan& plan, std::vector<Attack>& attacks) {
+void add_broker_attacks(const KafkaPlan& plan, bool is_assumed, std::vector<Attack>& attacks) {
   const BrokerAttacks brokers(plan);
   const auto add = [&](Duration (BrokerAttacks::*write)(AttackScript&) const, int weight) {
     attacks.push_back(
         {[brokers, write](AttackScript& script) { return (brokers.*write)(script); }, weight});
   };
+  // With two brokers down, only the assumed replication would be tested.
+  const bool tests_replication = !is_assumed || !plan.durability.is_safe();
   // Its full form fits a run of a minute only as one of the first attacks.
-  add(&BrokerAttacks::shrink_isr, 9);
+  if (tests_replication) add(&BrokerAttacks::shrink_isr, 9);
   add(&BrokerAttacks::kill_leader_before_replication, 4);
   attacks.push_back({lose_produce_replies, 3});
-  if (plan.cluster.zookeeper_servers > 1) attacks.push_back(zookeeper_sync_attack());
+  if (plan.cluster.zookeeper_servers > 1 && !is_assumed) attacks.push_back(zookeeper_sync_attack());
   if (plan.cluster.brokers == 1) return;
-  add(&BrokerAttacks::offer_stale_replica, 3);
+  if (tests_replication) add(&BrokerAttacks::offer_stale_replica, 3);
   add(&BrokerAttacks::cut_coordinator_power, plan.consume.empty() ? 3 : 7);
   attacks.back().is_only_first = true;
 }
@@ -309,8 +311,8 @@ void add_connect_attacks(const KafkaPlan& plan, std::vector<Attack>& attacks) {
 
 }  // namespace
 
-void add_attacks(const KafkaPlan& plan, FaultTargets& targets) {
-  if (plan.cluster.brokers > 0) add_broker_attacks(plan, targets.attacks);
+void add_attacks(const KafkaPlan& plan, bool is_cluster_assumed, FaultTargets& targets) {
+  if (plan.cluster.brokers > 0) add_broker_attacks(plan, is_cluster_assumed, targets.attacks);
   if (!plan.consume.empty()) add_consumer_attacks(plan, targets.attacks);
   if (plan.cluster.connect_workers > 0) add_connect_attacks(plan, targets.attacks);
   if (!plan.cluster.databases.empty()) targets.attacks.push_back({cut_database_power, 5});

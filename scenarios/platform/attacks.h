@@ -7,6 +7,6 @@
 namespace logquake::scenario {
 
 /// `targets` must have its nodes and offices.
-void add_attacks(const KafkaPlan& plan, FaultTargets& targets);
+void add_attacks(const KafkaPlan& plan, bool is_cluster_assumed, FaultTargets& targets);
 
 }  // namespace logquake::scenario

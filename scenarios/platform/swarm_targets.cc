@@ -12,7 +12,6 @@
 #include "scenarios/common/nodes.h"
 #include "scenarios/kafka/views/cluster_view.h"
 #include "scenarios/kafka/workloads/admin_actions.h"
-#include "scenarios/platform/attacks.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -175,7 +174,6 @@ void add_swarm_targets(const KafkaPlan& plan, const PlannedConnectors& connector
   }
   if (plan.cluster.connect_workers > 0) add(connect_moments, "connect");
   if (!plan.cluster.databases.empty()) add(database_moments, "database");
-  add_attacks(plan, targets);
 }
 
 }  // namespace logquake::scenario

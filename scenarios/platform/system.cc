@@ -20,6 +20,7 @@
 #include "scenarios/kafka/workloads/admin_actions.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
 #include "scenarios/kafka/workloads/final_read.h"
+#include "scenarios/platform/attacks.h"
 #include "scenarios/platform/fact_kinds.h"
 #include "scenarios/platform/hazards/excuses.h"
 #include "scenarios/platform/hazards/hazards.h"
@@ -53,8 +54,11 @@ std::vector<CheckerFactory> hazard_watches(const ClusterSettings& cluster) {
 
 class OperationsPart : public Part {
  public:
-  OperationsPart(SharedSetup& setup, bool has_real_workers)
-      : setup_(setup), plan_(setup.plan), has_real_workers_(has_real_workers) {}
+  OperationsPart(SharedSetup& setup, bool has_real_workers, bool is_cluster_assumed)
+      : setup_(setup),
+        plan_(setup.plan),
+        has_real_workers_(has_real_workers),
+        is_cluster_assumed_(is_cluster_assumed) {}
 
   Stage stage() const override { return Stage::servers; }
   Duration further_settle() const override { return {}; }
@@ -88,6 +92,7 @@ class OperationsPart : public Part {
       return kafka::request_fault_problem(action, argument, brokers);
     };
     add_swarm_targets(plan_, connectors_in(setup_), targets);
+    add_attacks(plan_, is_cluster_assumed_, targets);
   }
 
   void finish(Problems& problems) override {
@@ -118,6 +123,7 @@ class OperationsPart : public Part {
   SharedSetup& setup_;
   KafkaPlan& plan_;
   bool has_real_workers_;
+  bool is_cluster_assumed_;
 };
 
 /// Of all three servers, because they are ranked against each other.
@@ -167,8 +173,11 @@ std::vector<sim::FactShape> operations_facts() {
 System operations_system() {
   return {.read =
               [](TableReader& root, SharedSetup& setup) {
+                const auto* cluster = root.table_value().find("cluster");
+                const auto* assumed = cluster == nullptr ? nullptr : cluster->find("assumed");
                 return std::make_unique<OperationsPart>(
-                    setup, runs_real_code(root.table_value(), "connect"));
+                    setup, runs_real_code(root.table_value(), "connect"),
+                    assumed != nullptr && assumed->boolean());
               },
           .checkers =
               {{std::string(ledger::leads_to_name),

@@ -39,7 +39,8 @@ using connect::split_list;
 std::map<std::string, std::string> exemptions() {
   return {
       {"they only choose settings, before a run", ".variables, records.library"},
-      {"it only sets a group up; the scenarios of `init` use it", "consume.has_offsets"},
+      {"they only narrow a run; the scenarios of `init` use them",
+       "cluster.assumed, consume.has_offsets"},
       {"built-in scenarios start no real servers; conformance/faults runs them",
        "action=unregister-broker, cluster.log_level, cluster.placement, cluster.runtime, "
        "connect.plugins, connect.runtime"},

@@ -56,7 +56,8 @@ void read_cluster(TableReader& root, KafkaPlan& plan) {
   cluster.brokers = static_cast<int>(table->integer("brokers", 3, 1, most_brokers));
   read_racks(*table, plan);
   for (const auto* key : {"runtime", "placement", "log_level"})
-    table->know(key);  // read by scenarios/real
+    table->know(key);                                   // read by scenarios/real
+  static_cast<void>(table->boolean("assumed", false));  // read by scenarios/platform
   plan.sends_bytes = table->boolean("as_bytes", false);
   cluster.broker_properties = settings_text(*table, "properties").text;
   plan.broker_text = read_properties(cluster.broker_properties);
