@@ -1,9 +1,12 @@
 add_library(logquake_config
   client_libraries.cc
   client_names.cc
+  client_options.cc
+  code_blocks.cc
   code_edits.cc
   code_settings.cc
   cluster_definition.cc
+  code_topics.cc
   compose.cc
   config_file.cc
   created_topics.cc
@@ -28,6 +31,8 @@ add_library(logquake_config
   source_code.cc
   spring.cc
   strimzi.cc
+  symbol_names.cc
+  symbol_search.cc
   symbol_values.cc
   symbols.cc
   terraform.cc

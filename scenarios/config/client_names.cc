@@ -1,9 +1,11 @@
 #include "scenarios/config/client_names.h"
 
+#include "scenarios/config/client_libraries.h"
 #include "scenarios/config/patterns.h"
 #include "scenarios/config/source_code.h"
 #include "scenarios/config/spring.h"
 #include "sim/base/ascii.h"
+#include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
@@ -49,6 +51,7 @@ std::string java_value(const std::string& name, const std::string& written) {
   const auto value = lower_case(trimmed_value(written));
   if (name == "acks")
     return value == "-1" ? "all" : value == "leader" ? "1" : value == "none" ? "0" : value;
+  if (name.starts_with("enable.")) return value == "1" ? "true" : value == "0" ? "false" : value;
   if (name != "auto.offset.reset") return without_unit(value);
   if (has_match(value, "^(true|smallest|beginning|oldest|-2)$")) return "earliest";
   return has_match(value, "^(false|largest|end|newest|-1)$") ? "latest"
@@ -81,6 +84,8 @@ std::string library_constant(std::string_view text) {
       {R"(OffsetOldest|FirstOffset|AtStart|\w*OffsetReset\w*\.(?i:earliest))", "earliest"},
       {R"(OffsetNewest|LastOffset|AtEnd|\w*OffsetReset\w*\.(?i:latest))", "latest"},
       {"ReadCommitted|READ_COMMITTED", "read_committed"},
+      {R"(Boolean\.TRUE)", "true"},
+      {R"(Boolean\.FALSE)", "false"},
       {"ReadUncommitted", "read_uncommitted"},
       {R"(EXACTLY_ONCE\w*)", "exactly_once_v2"},
       {"AT_LEAST_ONCE", "at_least_once"},
@@ -97,6 +102,54 @@ std::string library_constant(std::string_view text) {
       return std::string(value);
   }
   return {};
+}
+
+std::vector<std::string> client_values(const std::string& name) {
+  if (name == "acks") return {"all", "1", "0"};
+  if (name == "auto.offset.reset") return {"earliest", "latest"};
+  if (name == "isolation.level") return {"read_committed", "read_uncommitted"};
+  if (name == "processing.guarantee") return {"exactly_once_v2", "at_least_once"};
+  if (name.starts_with("enable.")) return {"false", "true"};
+  return {};
+}
+
+bool is_client_value(const std::string& name, const std::string& value) {
+  if (name == "transactional.id" || name == "partitioner.class") return !value.empty();
+  if (name == "auto.offset.reset" && value == "none") return true;
+  if (name == "processing.guarantee" && value.starts_with("exactly_once")) return true;
+  const auto few = client_values(name);
+  return few.empty() ? parse_number<std::int64_t>(value).has_value() : contains(few, value);
+}
+
+std::string client_default(const std::string& name, std::string_view role,
+                           const std::string& library) {
+  if (role == "streams" && name == "auto.offset.reset") return "earliest";
+  if (const auto known = client_library(library.empty() ? "java" : library)) {
+    const auto& own = role == "producer" ? known->producer_defaults : known->consumer_defaults;
+    if (own.contains(name)) return own.at(name);
+  }
+  // ProducerConfig, ConsumerConfig and StreamsConfig of Kafka 3.7.
+  return captured(
+      " acks=all retries=2147483647 enable.idempotence=true max.in.flight.requests.per.connection=5"
+      " delivery.timeout.ms=120000 request.timeout.ms=30000 max.block.ms=60000 linger.ms=0"
+      " enable.auto.commit=true auto.commit.interval.ms=5000 enable.auto.offset.store=true"
+      " isolation.level=read_uncommitted session.timeout.ms=45000 heartbeat.interval.ms=3000"
+      " max.poll.interval.ms=300000 max.poll.records=500 processing.guarantee=at_least_once",
+      format(R"( \Q{}\E=(\S+))", name));
+}
+
+bool is_harmless_option(const std::string& plain) {
+  return has_match(
+      plain,
+      // Addresses, names and connections.
+      "bootstrap|broker|^addr|^client|groupid|^consumergroup$|applicationid|topics?$|rack|dial|"
+      "transport|socket|connect|^conn|metadata|version|backoff|^loop$|statedir|auto\\w*creat|"
+      // Security, formats and monitoring.
+      "ssl|tls|sasl|security|auth|serializer|serde|schema|avro|json|compress|crc|"
+      "log|debug|metric|statistic|hooks|cb$|partitioneof|"
+      // Sizes, polling, and the callbacks that `logquake test` checks.
+      "bytes|size|buffer|fetch|maxwait|queue|^consumertimeoutms$|messages$|^each(message|batch)$|"
+      "flush|^timeout$|^completion$|return(successes|errors)$|^retry$");
 }
 
 std::optional<Setting> as_client_setting(Setting written, std::string_view role) {

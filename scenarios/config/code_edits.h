@@ -1,22 +1,29 @@
-// How each client library's users write a setting in source code.
+// Edits of client settings in source code. Each is made only where its syntax and type are known.
 #pragma once
 
 #include "scenarios/config/setting_edits.h"
-#include "scenarios/config/source_code.h"
+#include "scenarios/config/symbols.h"
 
 namespace logquake::scenario::config {
 
-/// Text to insert before a token.
-struct CodeInsertion {
-  std::size_t token = 0;
+/// Replaces `length` bytes. An insertion that ends in a comma or line break is laid out like its neighbour.
+struct CodeEdit {
+  Location at;
+  std::size_t length = 0;
   std::string text;
 };
 
-/// One for each client of that role that the file configures; none if there is no safe place.
-std::vector<CodeInsertion> insertions_for(const WantedSetting& wanted, const SourceCode& code);
+/// What the source files of one client say about a setting.
+struct SettingInCode {
+  Location at{};        // its use, or else the call that creates the client
+  bool is_set = false;  // or may be, so that no configuration file decides it alone
+  bool has_one_use = false;
+  std::optional<CodeEdit> edit{};
+};
+SettingInCode setting_in_code(const WantedSetting& wanted, const Symbols& files);
 
-/// The value in the style of `old`: "sarama.WaitForAll" for "sarama.NoResponse". Empty if `old` is no
-/// literal and no constant of a library.
-std::string literal_like(const std::string& old, const std::string& value);
+/// For a topic's number at `now.at`, if it is a literal in the topic's own declaration.
+std::optional<CodeEdit> topic_edit(const Setting& now, const std::string& value,
+                                   const SourceCode& code);
 
 }  // namespace logquake::scenario::config

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "scenarios/config/code_blocks.h"
 #include "scenarios/config/patterns.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
@@ -69,14 +70,47 @@ std::size_t call_at(const SourceCode& code, std::size_t at, const std::string& f
              : SourceCode::none;
 }
 
+/// The second name of Go's `Largest Reset = "a"`, or of `largest: Reset = "a"`.
+bool is_declared_type(const SourceCode& code, std::size_t at) {
+  if (!code.is(at + 1, {"="}) || begins_line(code, at)) return false;
+  if (code.language() == "go")
+    return code.is_name(at - 1) && !code.is(at - 1, {"var", "const", "if"});
+  return code.is(at - 1, {":"}) && !code.is(at - 2, {"else", "default", "try"}) &&
+         (begins_line(code, at - 2) || code.is(at - 3, {"const", "let", "val", "var", ",", "("}));
+}
+
 }  // namespace
+
+Expression registered_default(const std::string& key, const SourceCode& from,
+                              const Symbols& symbols) {
+  const auto files = symbols.files_with.find(plain_name(key));
+  if (from.language() != "go" || files == symbols.files_with.end()) return {};
+  Expression nearest;
+  for (const auto* code : files->second) {
+    for (const auto at : code->uses(files->first)) {
+      if (code->is(at - 2, {"SetDefault"}) &&
+          (nearest.empty() ||
+           closeness(code->file(), from.file()) > closeness(nearest.code->file(), from.file())))
+        nearest = code->expression_at(at + 2);
+    }
+  }
+  return nearest;
+}
 
 std::vector<Expression> definitions_at(const SourceCode& code, std::size_t at, bool takes_members) {
   if (const auto injected = injected_value(code, at); !injected.empty()) return {injected};
+  if (is_declared_type(code, at)) return {};
+  if (code.language() == "go" && code.is(at + 1, {","}) && code.is(at + 2, {"err", "ok", "_"}) &&
+      code.is(at + 3, {":=", "="}))
+    return {code.expression_at(at + 4)};
   const auto open = code.parent(at);
-  const bool is_element = code.is(at - 1, {",", "(", "{"}) &&
-                          !code.is(open - 1, {"const", "var", ")"}) && open != SourceCode::none &&
-                          code.declared_function(open).empty();
+  // Only C# and Terraform have members with `=` in braces. Elsewhere it is a block's first statement.
+  const bool has_initializers = code.language() == "cs" || code.language() == "tf";
+  const bool is_element =
+      (code.is(at - 1, {",", "("}) ||
+       (code.is(at - 1, {"{"}) && has_initializers && !code.is(open - 1, {"else"}))) &&
+      !code.is(open - 1, {"const", "var", ")"}) && open != SourceCode::none &&
+      code.declared_function(open).empty();
   // The parameter of topics.map((topic) => ...) stands for each element.
   for (const auto method : {at - 2, at - 3, at - 4}) {
     if (!code.is(method, {"map", "forEach", "Select"}) || !code.is(method - 1, {"."}) ||

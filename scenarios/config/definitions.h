@@ -9,6 +9,10 @@ namespace logquake::scenario::config {
 /// member, as in `{topic: "a"}`, defines no variable.
 std::vector<Expression> definitions_at(const SourceCode& code, std::size_t at, bool takes_members);
 
+/// What Viper's SetDefault() gives that key, nearest to `from`.
+Expression registered_default(const std::string& key, const SourceCode& from,
+                              const Symbols& symbols);
+
 /// The names of the file's functions, each with the opening brace of its body.
 std::multimap<std::string, std::size_t> functions_of(const SourceCode& code);
 /// The text with blanks for the functions that `name` does not use: one of several beans. Nothing if

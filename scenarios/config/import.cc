@@ -107,6 +107,7 @@ void read_variables(const ImportSite& site) {
                      format("variables: expected a compose service \"{}\"", service));
     symbols.environment.merge(found->environment);
     symbols.add_keys(found->environment, name, found->folder, 3);
+    symbols.add_options(found->command, name);
   }
   for (const auto& file : files) symbols.add_file(file, "");
 }
@@ -285,6 +286,11 @@ class DocumentImport {
     rewrite(tables, key, [&](const std::vector<ConfigFile>& parts, const ImportSite& site) {
       Settings all;
       Settings removed;
+      // A later file may have the callers or constants of an earlier one.
+      for (const auto& part : parts) {
+        if (part.format == Format::source && importer == import_client)
+          site.symbols->add_code(part.text, "");
+      }
       for (const auto& part : parts) {
         const bool is_plain =
             part.format == Format::native && !needs_importer(part, site) &&

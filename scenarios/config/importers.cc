@@ -149,15 +149,22 @@ ClusterDefinition cluster_in_source(const ConfigFile& file, Symbols& symbols, Pr
 /// Source code, an application's own configuration, or lines with a library's names.
 Settings library_settings(const ConfigFile& file, const std::string& role, const ImportSite& site) {
   if (file.format == ConfigFile::Format::source) {
-    const auto found = settings_in_code(site.symbols->add_code(file.text, ""), role, *site.symbols);
-    const auto name = base_name(file.at.file);
-    list_names(name + ": not read, because the value is known only at run time", found.unresolved,
-               site.problems);
-    list_names(name + ": only one of several values is simulated", found.ambiguous, site.problems);
+    auto found = settings_in_code(site.symbols->add_code(file.text, ""), role, *site.symbols,
+                                  text_under(site.table, "library"));
+    for (const auto& each : found.unread.all) {
+      each.at.notice(site.problems, each.doubt);
+      site.problems.leave_out(
+          format("{}:{}: {}", base_name(each.at.file), each.at.place.line, each.doubt));
+    }
+    // A configuration file in the same list stands for the map that the code loads.
+    if (std::ranges::none_of(site.table.find("properties")->elements(), [](const Value& each) {
+          return has_match(each.text(), R"(\.(ya?ml|json|toml|properties)$)");
+        }))
+      found.settings.merge(found.hidden);
     return found.settings;
   }
   if (has_match(file.at.file, R"(\.(ya?ml|json|toml)$|application[^/]*$)"))
-    return settings_in_keys(keys_of(file.text), role, *site.symbols);
+    return settings_in_keys(keys_of(file.text, site.problems), role, *site.symbols);
   Settings settings;
   for (const auto& each : parse_settings(file.text).all)
     settings.set(each.name.starts_with('-') ? each : as_client_setting(each, role).value_or(each));

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "harness/document/setting_edit.h"
 #include "scenarios/config/cluster_definition.h"
 #include "scenarios/config/code_edits.h"
 #include "scenarios/config/patterns.h"
@@ -31,21 +32,23 @@ class EditedFile {
     const auto number = now.at.place.line;
     if (const auto name = name_in(number, now.name);
         !name.empty() && (!is_source_file(path_) || path_.ends_with(".tf"))) {
-      // Every broker has the variable.
+      // Only a literal or a placeholder's default: an anchor or a variable may have other users.
       const auto pattern = format(
-          R"re(^(?!\s*#).*?(?<![\w.])\Q{}\E\\?["']?\s*[=: ]\s*\\?["']?\K(?:\$\{{[^}}]*\}}|[^\s"',\\}}]+))re",
-          name);
+          R"re(^(?!\s*#).*?(?<![\w.])\Q{}\E\\?["']?\s*[=: ]\s*\\?["']?(?:\$\{{[\w.-]+:-?)?\K(?i)\Q{}\E(?=[\\"',}}]|\s*(#|$)|\s+[-\\]))re",
+          name, replaced(now.value, "\\E", ""));
+      // Every broker has the variable.
       for (int each = 1; each <= std::ssize(lines_); ++each) {
         if (each == number || (has_match(name, "^(KAFKA|CONNECT)_") &&
                                !has_match(now.name, "^(acks|auto|enable|retries)")))
           replace(each, pattern, value);
       }
     } else if (is_source_file(path_)) {
-      change_literal(now, value);
-    } else if (has_match(now.value, R"(^[\w-]+$)")) {
-      replace(number, format(R"re((?i)[=:]-?\s*["']?\K{}(?=["'}}]*,?\s*(#|$)))re", now.value),
-              value);
-      if (now.name == "replicas") change_commands(now, value);
+      if (const auto edit = topic_edit(now, value, SourceCode(text_))) apply(*edit);
+      if (path_.ends_with(".tf") && now.name == "replicas")
+        replace(number, R"(^\s*replication_factor\s*=\s*\K\d+(?=\s*(#|$)))", value);
+    } else if (now.name == "replicas" && has_match(now.value, R"(^\d+$)")) {
+      replace(number, R"(^[\s-]*replicationFactor: *\K\d+(?=\s*(#|$)))", value);
+      change_commands(now, value);
     }
     return !edits_.empty();
   }
@@ -57,14 +60,17 @@ class EditedFile {
     if (name.empty()) return false;
     if (const auto json = all_matches(line(number), R"re((?<!\\)["']connector\.class["']\s*:)re");
         !json.empty()) {
+      if (is_source_file(path_) && !has_match(wanted.value, R"(^[\w.,-]*$)")) return false;
       insert(number, json[0].begin,
              format("{}: {},", json_quoted(wanted.name), json_quoted(wanted.value)));
       return true;
     }
+    if (is_source_file(path_) && !path_.ends_with(".tf")) return false;
     const bool is_variable = has_match(name, "^[A-Z_]+$");
     const auto own = is_variable          ? captured(wanted.written, "^([A-Z_]+)[=:]")
                      : name == other.name ? wanted.name
                                           : "";
+    if (is_variable && has_match(text_.text, format(R"((?m)^[^#\n]*\b{}\b)", own))) return false;
     const auto pattern = format(
         R"re(^(\s*(?:- |ENV |export )?["']?)\Q{}\E(["']?\s*[=:]\s*["']?)[^"'\\]*(["']?,?)\s*$)re",
         name);
@@ -136,14 +142,20 @@ class EditedFile {
   }
 
   bool add_to_client(const WantedSetting& wanted) {
-    if (is_spring_file()) return add_to_spring(wanted);
-    if (!is_source_file(path_)) return false;
-    const SourceCode code(text_);
-    for (const auto& [token, text] : insertions_for(wanted, code)) {
-      const auto place = code.location(token).place;
-      insert(place.line, static_cast<std::size_t>(place.column) - 1, text);
-    }
-    return !edits_.empty();
+    return is_spring_file() && add_to_spring(wanted);
+  }
+
+  void apply(const CodeEdit& edit) {
+    const auto number = edit.at.place.line;
+    const auto column = static_cast<std::size_t>(edit.at.place.column) - 1;
+    if (column + edit.length > line(number).size()) return;
+    if (edit.length == 0) return insert(number, column, edit.text);
+    edits_.push_back({path_, number, line(number), column, edit.length, edit.text});
+  }
+
+  /// Otherwise the value at that place is an image's default, or comes from a variable.
+  bool names(const Setting& setting) const {
+    return !name_in(setting.at.place.line, setting.name).empty();
   }
 
  private:
@@ -180,19 +192,6 @@ class EditedFile {
     if (text.ends_with('\n') && !trimmed_value(indent).empty()) return;
     edits_.push_back(
         {path_, number, line(number), column, 0, text.ends_with('\n') ? text + indent : text});
-  }
-
-  void change_literal(const Setting& now, const std::string& value) {
-    const auto number = now.at.place.line;
-    const auto column =
-        std::min(static_cast<std::size_t>(now.at.place.column) - 1, line(number).size());
-    const auto old = captured(line(number).substr(column),
-                              R"re(^("[^"]*"|'[^']*'|(?:[\w.]|\(\))++)(?!\s*\*))re");
-    const auto fallback = ":" + now.value + "}";
-    const auto text = old.find(fallback) != std::string::npos
-                          ? replaced(old, fallback, ":" + value + "}")
-                          : literal_like(old, value);
-    if (!text.empty()) edits_.push_back({path_, number, line(number), column, old.size(), text});
   }
 
   void change_commands(const Setting& now, const std::string& value) {
@@ -247,6 +246,55 @@ std::vector<std::string> files_of(const PlacedText& text) {
   return files;
 }
 
+bool is_of_client(const WantedSetting& wanted) {
+  return has_match(wanted.role, "producer|consumer|streams");
+}
+
+SettingInCode in_code_of(const WantedSetting& wanted, const PlacedText& text) {
+  Symbols files;
+  Problems ignored("");
+  for (const auto& path : files_of(text)) {
+    if (!is_of_client(wanted) || !is_source_file(path)) continue;
+    if (const auto source = load_file(path, {}, ignored)) files.add_code(*source, path);
+  }
+  return setting_in_code(wanted, files);
+}
+
+std::vector<TextEdit> edits_for_client(const WantedSetting& wanted, const Settings& settings,
+                                       const PlacedText& text) {
+  const auto files = files_of(text);
+  // Without a change of the code nobody would commit any more.
+  if (wanted.name.starts_with("enable.auto.") && !EditedFile(files.back()).is_spring_file())
+    return {};
+  const auto* own = settings.find(wanted.name);
+  const auto code = in_code_of(wanted, text);
+  if (code.edit && (own == nullptr || (code.is_set && own->at.file == code.edit->at.file))) {
+    EditedFile file(code.edit->at.file);
+    file.apply(*code.edit);
+    return std::move(file).edits();
+  }
+  if (code.is_set) return {};
+  // An application converts the values of its own files to types that are not known here.
+  const auto has_kafkas_types = [&](const std::string& path) {
+    return wanted.library.empty() || has_match(wanted.library, "^(spring|quarkus)") ||
+           (wanted.library.starts_with("java") && path.ends_with(".properties"));
+  };
+  if (own != nullptr) {
+    if (is_source_file(own->at.file) || !has_kafkas_types(own->at.file)) return {};
+    return edits_of_value(*own, wanted.value);
+  }
+  for (const auto& path : files) {
+    if (EditedFile file(path); file.add_to_client(wanted)) return std::move(file).edits();
+  }
+  for (const auto& other : settings.all) {
+    if (!other.at.file.ends_with(".properties") || std::ranges::any_of(files, is_source_file))
+      continue;
+    if (EditedFile file(other.at.file); file.add_beside(other, wanted))
+      return std::move(file).edits();
+  }
+  return {};
+}
+
 }  // namespace
 
 std::vector<TextEdit> edits_of_value(const Setting& now, const std::string& value) {
@@ -257,9 +305,7 @@ std::vector<TextEdit> edits_of_value(const Setting& now, const std::string& valu
 
 std::vector<TextEdit> edits_for(const WantedSetting& wanted, const Settings& settings,
                                 const PlacedText& text) {
-  // Without a change of the code nobody would commit any more.
-  if (wanted.name == "enable.auto.commit" && !EditedFile(files_of(text).back()).is_spring_file())
-    return {};
+  if (is_of_client(wanted)) return edits_for_client(wanted, settings, text);
   // The command line wins over option files, and its settings come last.
   for (auto other = settings.all.rbegin();
        other != settings.all.rend() && wanted.written.starts_with('-'); ++other) {
@@ -275,13 +321,10 @@ std::vector<TextEdit> edits_for(const WantedSetting& wanted, const Settings& set
   if (wanted.written.starts_with("-c ")) return {};
   if (const auto* own = settings.find(wanted.name)) {
     // A line of the scenario would override the edit.
-    if (auto edits = edits_of_value(*own, wanted.value);
-        !edits.empty() || !is_file(own->at.file) || !wanted.library.empty())
+    if (auto edits = edits_of_value(*own, wanted.value); !edits.empty() || !is_file(own->at.file) ||
+                                                         !has_match(own->at.file, R"(\.ya?ml$)") ||
+                                                         EditedFile(own->at.file).names(*own))
       return edits;
-  }
-  const bool is_client = has_match(wanted.role, "producer|consumer|streams");
-  for (const auto& path : is_client ? files_of(text) : std::vector<std::string>{}) {
-    if (EditedFile file(path); file.add_to_client(wanted)) return std::move(file).edits();
   }
   // Other services have no listeners, and in JSON only connector.class is surely among the settings.
   auto others = settings.all;
@@ -289,7 +332,7 @@ std::vector<TextEdit> edits_for(const WantedSetting& wanted, const Settings& set
     return has_match(each.name, R"(^(connector\.class|advertised\.listeners)$)");
   });
   for (const auto& other : others) {
-    if (other.name == "name" || (is_client && !other.at.file.ends_with(".properties"))) continue;
+    if (other.name == "name") continue;
     if (EditedFile file(other.at.file); file.add_beside(other, wanted))
       return std::move(file).edits();
   }
@@ -300,9 +343,15 @@ std::optional<Setting> spelling_of(const WantedSetting& wanted, const std::vecto
                                    const PlacedText& text) {
   if (edits.empty()) {
     const auto file = files_of(text).front();
-    if (!is_source_file(file) || parse_settings(text).find(wanted.name) != nullptr)
+    if (!is_source_file(file) || !is_of_client(wanted)) return std::nullopt;
+    const auto settings = parse_settings(text);
+    const auto* own = settings.find(wanted.name);
+    auto code = in_code_of(wanted, text);
+    if (own != nullptr && (!code.has_one_use || !is_source_file(own->at.file))) code.at = own->at;
+    if (code.at.file == overridden_file || (own != nullptr && code.at.file.empty()))
       return std::nullopt;
-    return Setting{{}, wanted.name + "=" + wanted.value, {file}};
+    return Setting{
+        {}, wanted.name + "=" + wanted.value, code.at.file.empty() ? Location{file, {}} : code.at};
   }
   const auto& edit = edits.front();
   const Location at{edit.file, {edit.line}};

@@ -174,8 +174,14 @@ Expression SourceCode::expression_at(std::size_t begin) const {
        at < size() && count < most_elements && !is(at, {",", ";", ")", "]", "}"}); ++count) {
     if (at > begin && token(at).place.line > token(at - 1).place.line &&
         !is(at, {".", "?.", "+", "||", "??", "?:", "?", ":", "{"}) &&
-        !is(at - 1, {".", "+", "||", "??", "?:", "=", ":", "?"}))
+        (language_ != "py" || parent(at) == none) &&
+        !is(at - 1, {"&", ".", "+", "||", "??", "?:", "=", ":", "?"}))
       break;
+    if (is(at, {"<"}) && language_ != "py" && language_ != "go") {  // HashMap<A, B>()
+      auto end = at + 1;
+      while (end < at + 20 && (is_name(end) || is(end, {",", ".", "<", ">", "?", "[", "]"}))) ++end;
+      if (is(end - 1, {">"}) && is(end, {"(", "{"})) at = end;
+    }
     at = (is(at, {"(", "[", "{"}) ? partner(at) : at) + 1;
   }
   return {this, begin, std::min(at, size())};
@@ -193,7 +199,8 @@ std::vector<Expression> SourceCode::elements(std::size_t open) const {
 }
 
 Expression SourceCode::value_of(std::size_t key) const {
-  const bool is_key = is_string(key) || word(key).ends_with("_CONFIG");
+  const bool is_key =
+      is_string(key) || word(key).ends_with("_CONFIG") || word(key).starts_with("MAX_IN_FLIGHT");
   if (is_key && is(key + 1, {"]"}) && is(key + 2, {"="})) return expression_at(key + 3);
   if (is(key + 1, {"=", ":"}) || (is_key && is(key + 1, {"to", "->", "=>"})) ||
       (is_key && is(key + 1, {","}) && !is(parent(key), {"["})))

@@ -27,16 +27,20 @@ void add_container_variables(const YamlNode& node, Settings& settings) {
 }  // namespace
 
 Settings keys_of(const PlacedText& text) {
+  Problems ignored("");
+  return keys_of(text, ignored);
+}
+
+Settings keys_of(const PlacedText& text, Problems& problems) {
   const auto file = location_in(text).file;
   if (is_env_file(file)) return parse_env_file(text, {});
   if (file.ends_with(".properties")) return parse_settings(text);
   Settings settings;
   if (has_match(file, R"(\.(ya?ml|json)$)")) {
-    Problems ignored("");
     auto yaml = text;
     for (const auto& comment : all_matches(text.text, R"((?m)(?<=\s)//.*)"))
       yaml.text[comment.begin] = '#';
-    for (const auto& root : parse_yaml(yaml, ignored).value_or(std::vector<YamlNode>{})) {
+    for (const auto& root : parse_yaml(yaml, problems).value_or(std::vector<YamlNode>{})) {
       if (root["kind"].is_null()) settings.merge(flattened(root));
       if (root["kind"].text != "Secret") add_container_variables(root, settings);
     }
@@ -75,22 +79,50 @@ const SourceCode& Symbols::add_code(const PlacedText& text, const std::string& p
 
 void Symbols::add_file(const PlacedText& text, const std::string& part) {
   const auto file = location_in(text).file;
-  Problems ignored("");
   if (is_source_file(file)) {
     add_code(text, part);
-  } else if (has_match(base_name(file), R"(^application.*\.(ya?ml|properties)$)")) {
-    add_keys(read_spring(text, ignored, environment), part, scope_of(file), 1);
+    return;
+  }
+  const auto add_unread = [&](std::string_view pattern) {
+    for (const auto& match : all_matches(text.text, pattern)) {
+      if (const auto plain = plain_name(match.groups[1]); !unread_keys.contains(plain))
+        unread_keys[plain] = {
+            {match.groups[1], "", location_in(text, match.begin)}, plain, part, ""};
+    }
+  };
+  if (has_match(base_name(file), R"(Dockerfile|\.sh$)"))
+    return add_unread(
+        R"re((?|\bENV +(\w+)|\b([A-Z_]++)=|[ "']--(?!replication|partitions)([\w.-]+)))re");
+  Problems problems("");
+  if (has_match(base_name(file), R"(^application.*\.(ya?ml|properties)$)")) {
+    add_keys(read_spring(text, problems, environment), part, scope_of(file), 1);
   } else {
-    add_keys(keys_of(text), part, scope_of(file),
+    add_keys(keys_of(text, problems), part, scope_of(file),
              has_match(base_name(file), "(?i)example|sample|template|dev|test") ? 0
              : is_env_file(file)                                                ? 2
                                                                                 : 1);
+  }
+  if (!has_match(file, R"(\.(ya?ml|json)$)")) return;
+  const auto* unread =
+      problems.empty()
+          ? R"re((?|name: *"?(\w+)"?\s+(?:valueFrom|value:.*\{\{)|\b([A-Z_]++):.*\{\{|[ "']--([\w.-]+)))re"
+          : R"re((?|name: *"?(\w+)|\b([\w.-]++)"? *[:=]|[ "']--([\w.-]+)))re";
+  add_unread(unread);
+}
+
+void Symbols::add_options(const Setting& command, const std::string& part) {
+  for (const auto& option : all_matches(command.value, R"re((?<![\w-])--?(\w[\w.-]+))re")) {
+    const auto plain = plain_name(option.groups[1]);
+    unread_keys.try_emplace(plain, ConfigKey{{option.groups[1], "", command.at}, plain, part, ""});
   }
 }
 
 void Symbols::add_keys(const Settings& settings, const std::string& part, const std::string& scope,
                        int rank) {
   for (const auto& setting : settings.all) {
+    if (!setting.unresolved.empty())
+      unread_keys.try_emplace(plain_name(setting.name),
+                              ConfigKey{setting, plain_name(setting.name), part, scope});
     if (setting.unresolved.empty() && !setting.value.empty() &&
         !has_match(setting.name, "(?i)passw|secret|token$|storage.topic|^logging"))
       keys.push_back({setting, plain_name(setting.name), part, scope, rank});

@@ -78,7 +78,12 @@ Modules::Modules(Project& project, Draft& draft)
       if (role_of(service) != config::Role::other) continue;
       services_.emplace_back(deployment.parts.front() + "#" + service.name, &service);
       symbols.add_keys(service.environment, services_.back().first, service.folder, 3);
+      symbols.add_options(service.command, services_.back().first);
     }
+  }
+  for (const auto* file :
+       project.find(R"(Dockerfile[^/]*$|\.sh$)", "(?i)ack|offset|commit|idempot")) {
+    if (!is_test_file(file->name)) symbols.add_file(file->text, file->name);
   }
   for (const auto* file : project.find(R"((^|/)application[^/]*\.(ya?ml|properties)$)"))
     add_spring_module(*file, draft);
