@@ -14,6 +14,8 @@ logquake_library(advise
     fixer.cc
     matrix.cc
     patch.cc
+    patch_check.cc
+    project_copy.cc
     questions.cc
     recovery.cc
     run_log.cc

@@ -99,6 +99,24 @@ struct Survival {
 inline constexpr std::array matrix_faults{"restart", "crash", "power loss", "partition",
                                           "rolling restart"};
 
+inline constexpr const char* no_safe_edit = "no edit is known to be safe there";
+
+struct ChangeByHand {
+  std::string set;
+  std::string why;  // it is not in the patch
+  LOGQUAKE_FIELDS(set, why);
+};
+
+/// What the patch did to a copy of the user's files.
+struct PatchCheck {
+  bool verified = false;                // false: there is no patch
+  std::vector<std::string> changes{};   // see SettingChange::set
+  std::vector<std::string> shared{};    // the same for other workloads that read the edited lines
+  std::vector<std::string> examples{};  // that lose their harm, with the changes by hand
+  std::vector<ChangeByHand> by_hand{};
+  LOGQUAKE_FIELDS(verified, changes, shared, examples, by_hand);
+};
+
 struct Advice {
   std::int64_t schema_version = 1;
   std::string logquake;
@@ -123,6 +141,7 @@ struct Advice {
   std::vector<std::uint64_t> added_seeds{};
   std::string stopped_by{};  // what fails without any fault; nothing was searched then
   std::string patch{};
+  PatchCheck patch_check{};
   report::PipelineView pipeline{};
   std::vector<report::Flow> flows{};  // of the unchanged scenario, added up
   std::vector<RealResult> real_results{};
@@ -131,12 +150,14 @@ struct Advice {
   LOGQUAKE_FIELDS(schema_version, logquake, scenario, first_seed, seeds, first_fresh_seed,
                   fresh_seeds, runs, configurations, random_faults, complete, harms, fixes,
                   remaining, not_checked, verify, covers, questions, added_seeds, stopped_by,
-                  real_results, matrix, matrix_runs);
+                  real_results, matrix, matrix_runs, patch_check);
 };
 
 std::string text_of(const Advice& advice, std::size_t columns);
 /// The most important part of it, in at most so many lines.
 std::string brief_text_of(const Advice& advice, std::size_t columns, std::size_t lines);
+/// One sentence, for advice that has a patch.
+std::string verification_text(const PatchCheck& check);
 std::string markdown_of(const Advice& advice);
 std::string html_of(const Advice& advice);
 std::string json_of(const Advice& advice);

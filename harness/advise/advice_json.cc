@@ -42,6 +42,12 @@ std::string_view json_schema() {
       "properties": {
         "symptom": {"$ref": "#/$defs/symptom"}, "runs": {"type": "integer", "description": "of seeds + fresh_seeds"},
         "notes": {"$ref": "#/$defs/texts"}, "reproduce": {"type": "string"}, "example": {"$ref": "#/$defs/example"}}}},
+    "patch_check": {"type": "object", "required": ["verified", "changes", "shared", "examples", "by_hand"], "properties": {
+      "verified": {"type": "boolean", "description": "advice.patch was applied to a copy, read again and run; false if there is none"},
+      "changes": {"$ref": "#/$defs/texts", "description": "the set of each change in the patch"},
+      "shared": {"$ref": "#/$defs/texts", "description": "the same for other workloads that read the edited lines"},
+      "examples": {"$ref": "#/$defs/texts", "description": "those that lose their harm with the patch and the changes by hand"},
+      "by_hand": {"type": "array", "items": {"type": "object", "required": ["set", "why"]}}}},
     "added_seeds": {"type": "array", "items": {"type": "integer"}, "description": "counted in seeds; chosen for a rare harm"},
     "stopped_by": {"type": "string", "description": "what fails without any fault; empty if the search ran"},
     "real_results": {"type": "array", "description": "of --confirm, one for each example", "items": {

@@ -83,8 +83,8 @@ std::string html_of(const Advice& advice) {
   }
   if (!advice.patch.empty())
     page += format(
-        R"(<h2>Patch</h2><div class="card">Apply <a href="advice.patch">advice.patch</a> with <code>git apply</code>.<code class="again">{}</code></div>)",
-        html_escaped(advice.patch));
+        R"(<h2>Patch</h2><div class="card">Apply <a href="advice.patch">advice.patch</a> with <code>git apply</code>. {}<code class="again">{}</code></div>)",
+        html_escaped(verification_text(advice.patch_check)), html_escaped(advice.patch));
   return page +
          format("<footer>{}</footer></main></body></html>\n", html_escaped(effort_of(advice)));
 }

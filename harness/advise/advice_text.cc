@@ -103,6 +103,14 @@ void add_evidence(Entry& entry, const Symptom& symptom, const std::optional<Exam
              example->faults.empty() ? "no fault is needed" : joined(example->faults, "; ")));
 }
 
+std::string patch_remark(const SettingChange& change, const Advice& advice) {
+  const auto& by_hand = advice.patch_check.by_hand;
+  const auto own = std::ranges::find(by_hand, change.set, &ChangeByHand::set);
+  if (own == by_hand.end()) return {};
+  if (own->why != no_safe_edit) return "; not in the patch: " + own->why;
+  return advice.patch.empty() ? "" : "; not in the patch";
+}
+
 Entry entry_of(const std::vector<const Fix*>& fixes, std::size_t place, const Advice& advice) {
   const auto& fix = *fixes[place];
   Entry entry{format("{}. {}", place + 1, settings_text(fix.changes))};
@@ -114,13 +122,13 @@ Entry entry_of(const std::vector<const Fix*>& fixes, std::size_t place, const Ad
     };
     if (&*std::ranges::find_if(fix.changes, is_same) != &change) continue;
     const auto others = std::ranges::count_if(fix.changes, is_same) - 1;
-    entry.rows.emplace_back(
-        "Set", format("{} in {}{} ({}{}; {}){}", change.written,
-                      change.file.empty() ? advice.scenario : change.file,
-                      change.line > 0 ? format(":{}", change.line) : "", change.owner,
-                      others > 0 ? format(" and {} more", others) : "",
-                      change.was.empty() ? "not set now" : "now " + change.was,
-                      change.edits.empty() && !advice.patch.empty() ? "; not in the patch" : ""));
+    entry.rows.emplace_back("Set",
+                            format("{} in {}{} ({}{}; {}){}", change.written,
+                                   change.file.empty() ? advice.scenario : change.file,
+                                   change.line > 0 ? format(":{}", change.line) : "", change.owner,
+                                   others > 0 ? format(" and {} more", others) : "",
+                                   change.was.empty() ? "not set now" : "now " + change.was,
+                                   patch_remark(change, advice)));
   }
   auto result = format("{}: {} of {} runs before, {} of {} after", harm_text(fix.symptom),
                        fix.runs.before, fix.seeds, fix.runs.after + fix.runs.fresh.value_or(0),
@@ -213,6 +221,17 @@ std::vector<Entry> entries_of(const Advice& advice) {
   return entries;
 }
 
+std::string verification_text(const PatchCheck& check) {
+  auto text = format("The patch is verified on a copy: {} changed",
+                     counted(std::ssize(check.changes) + std::ssize(check.shared), "setting"));
+  if (!check.shared.empty())
+    text += format(" ({} of workloads that share a line)", check.shared.size());
+  if (!check.examples.empty())
+    text += format(", {} fixed{}", counted(std::ssize(check.examples), "example"),
+                   check.by_hand.empty() ? "" : " with the other changes");
+  return text + ".";
+}
+
 std::string effort_of(const Advice& advice) {
   const auto range = [](std::uint64_t first, std::int64_t count) {
     return format("{}..{}", first, first + static_cast<std::uint64_t>(count) - 1);
@@ -275,6 +294,7 @@ std::string markdown_of(const Advice& advice) {
       text += format("- **{}:** {}\n", label, markdown_escaped(row));
   }
   if (!advice.matrix.empty()) text += format("\n```{}```\n", matrix_text(advice, false));
+  if (advice.patch_check.verified) text += format("\n{}\n", verification_text(advice.patch_check));
   text += format("\n{}\n", effort_of(advice));
   return advice.verify.empty() ? text
                                : format("{}\n    {}\n", text, report::readable(advice.verify));

@@ -11,7 +11,7 @@
 #include "harness/advise/fix_search.h"
 #include "harness/advise/fixer.h"
 #include "harness/advise/matrix.h"
-#include "harness/advise/patch.h"
+#include "harness/advise/patch_check.h"
 #include "harness/advise/questions.h"
 #include "harness/advise/symptoms.h"
 #include "harness/document/document_secrets.h"
@@ -67,11 +67,11 @@ class Adviser {
     }
     advice_.seeds = std::ssize(original_);
     advice_.flows = flows_in(original_);
-    advice_.patch = patch_of(advice_, secrets_of(scenario_.document));
+    advice_.matrix_runs = matrix_experiments_.runs();
+    add_verified_patch(advice_, scenario_, matrix_experiments_);
     if (experiments_.is_interrupted() || matrix_experiments_.is_interrupted())
       return Error{ErrorCode::timed_out, format("interrupted after {} runs", experiments_.runs())};
     advice_.runs = experiments_.runs();
-    advice_.matrix_runs = matrix_experiments_.runs();
     advice_.configurations = experiments_.configurations();
     hide_passwords();
     return std::move(advice_);

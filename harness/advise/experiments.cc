@@ -41,6 +41,14 @@ Observation observation_in(std::string_view lines) {
   return seen;
 }
 
+Value faults_of(const Scenario& scenario, std::uint64_t seed) {
+  Value document;
+  set_plan(document, plan_for(scenario, seed));
+  return document;
+}
+
+}  // namespace
+
 Value without_bans(Value document) {
   auto* expectations = document.find("expect");
   if (expectations == nullptr) return document;
@@ -50,14 +58,6 @@ Value without_bans(Value document) {
   if (tables.empty()) document.remove("expect");
   return document;
 }
-
-Value faults_of(const Scenario& scenario, std::uint64_t seed) {
-  Value document;
-  set_plan(document, plan_for(scenario, seed));
-  return document;
-}
-
-}  // namespace
 
 Result<Scenario> variant_of(const Scenario& original, Value document, const Sets& sets) {
   Problems problems(original.asked_for);

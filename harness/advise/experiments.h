@@ -113,6 +113,9 @@ class Experiments {
   bool is_interrupted_ = false;
 };
 
+/// Without `forbid`, which would end a run at its first harm.
+Value without_bans(Value document);
+
 /// `document` with the assignments, read like `original`. Errors: invalid_argument.
 Result<Scenario> variant_of(const Scenario& original, Value document, const Sets& sets);
 

@@ -20,11 +20,22 @@ class FilePatch {
       lines_.push_back(file.eof() ? line : line + "\n");
   }
 
-  // git needs the following line as context.
-  bool accepts(const TextEdit& edit) const {
+  std::string obstacle(const TextEdit& edit) const {
     const auto at = index_of(edit);
-    return at < lines_.size() && lines_[at].find(edit.line_text) != std::string::npos &&
-           !is_secret(at) && !is_secret(at + 1) && secrets_.hide(edit.text) == edit.text;
+    if (at >= lines_.size() || lines_[at].find(edit.line_text) == std::string::npos)
+      return "that line is not in UTF-8";
+    // git needs the following line as context.
+    return is_secret(at) || is_secret(at + 1) || secrets_.hide(edit.text) != edit.text
+               ? "the patch could show a password"
+               : "";
+  }
+
+  std::string content() const {
+    std::string text;
+    for (std::size_t at = 0; at < lines_.size(); ++at) {
+      for (const auto& line : edited(at)) text += line;
+    }
+    return text;
   }
 
   void add(const TextEdit& edit) {
@@ -69,8 +80,13 @@ class FilePatch {
         Regex::parse(
             "(?i)pass|pwd|secret|token|jaas|credential|(api|access|private).?key|user.info")
             .value();
-    return at < lines_.size() &&
-           (telling.find_in(lines_[at]) || secrets_.hide(lines_[at]) != lines_[at]);
+    if (at >= lines_.size()) return false;
+    // No pattern matches a line that is not in UTF-8.
+    auto ascii = lines_[at];
+    std::ranges::replace_if(
+        ascii, [](char c) { return static_cast<unsigned char>(c) >= 0x80; }, 'x');
+    return telling.find_in(ascii) || secrets_.hide(ascii) != ascii ||
+           secrets_.hide(lines_[at]) != lines_[at];
   }
 
   /// Returns how many lines that line has become.
@@ -107,42 +123,29 @@ class FilePatch {
   std::map<std::size_t, std::vector<TextEdit>> edits_;  // of each line, from right to left
 };
 
+std::string name_in_patch(const TextEdit& edit, const std::filesystem::path& folder) {
+  std::error_code ignored;
+  return std::filesystem::relative(edit.file, folder, ignored).string();
+}
+
 }  // namespace
 
-std::string patch_of(Advice& advice, const report::Secrets& secrets) {
-  namespace fs = std::filesystem;
-  std::error_code ignored;
-  const auto folder = fs::absolute(advice.scenario, ignored).parent_path();
+std::string obstacle_to(const TextEdit& edit, const std::filesystem::path& folder,
+                        const report::Secrets& secrets) {
+  const auto name = name_in_patch(edit, folder);
+  if (name.empty() || name.starts_with("../")) return "the file is outside the scenario's folder";
+  return FilePatch(edit.file, secrets).obstacle(edit);
+}
+
+Patch patch_of(const std::vector<TextEdit>& edits, const std::filesystem::path& folder,
+               const report::Secrets& secrets) {
   std::map<std::string, FilePatch> files;
-  const auto file_of = [&](const TextEdit& edit) -> FilePatch* {
-    const auto name = fs::relative(edit.file, folder, ignored).string();
-    return name.empty() || name.starts_with("../")
-               ? nullptr
-               : &files.try_emplace(name, edit.file, secrets).first->second;
-  };
-
-  std::vector<std::string> by_hand;
-  for (auto& fix : advice.fixes) {
-    for (auto& change : fix.changes) {
-      if (!std::ranges::all_of(change.edits, [&](const TextEdit& edit) {
-            return file_of(edit) != nullptr && file_of(edit)->accepts(edit);
-          }))
-        change.edits.clear();
-      if (change.edits.empty()) by_hand.push_back(change.set);
-    }
-    for (auto& change : fix.changes) {
-      if (!change.needs.empty() && std::ranges::any_of(by_hand, [&](const auto& set) {
-            return Regex::parse(change.needs).value().find_in(set).has_value();
-          }))
-        change.edits.clear();
-      for (const auto& edit : change.edits) file_of(edit)->add(edit);
-    }
-  }
-
-  std::string patch;
+  for (const auto& edit : edits)
+    files.try_emplace(name_in_patch(edit, folder), edit.file, secrets).first->second.add(edit);
+  Patch patch;
   for (const auto& [name, file] : files) {
-    if (const auto hunks = file.hunks(); !hunks.empty())
-      patch += format("--- a/{0}\t\n+++ b/{0}\t\n{1}", name, hunks);
+    patch.diff += format("--- a/{0}\t\n+++ b/{0}\t\n{1}", name, file.hunks());
+    patch.files[name] = file.content();
   }
   return patch;
 }

@@ -1,13 +1,24 @@
-// The advised changes as a unified diff of the user's files.
+// Edits of the user's files as a unified diff.
 #pragma once
 
-#include "harness/advise/advice.h"
+#include <filesystem>
+#include <map>
+
+#include "harness/document/text_edit.h"
 #include "reports/secrets/hidden_passwords.h"
 
 namespace logquake::scenario::advice {
 
-/// Its paths are relative to the scenario's folder. A change that it cannot hold loses its `edits`: one
-/// outside that folder, one that would show a password, and one that needs a change by hand first.
-std::string patch_of(Advice& advice, const report::Secrets& secrets);
+struct Patch {
+  std::string diff;                          // its paths are relative to the scenario's folder
+  std::map<std::string, std::string> files;  // by those paths: their bytes afterwards
+};
+
+/// Why a patch for that folder cannot hold the edit, or "".
+std::string obstacle_to(const TextEdit& edit, const std::filesystem::path& folder,
+                        const report::Secrets& secrets);
+/// For edits without an obstacle. All other bytes stay, whatever the files' encoding.
+Patch patch_of(const std::vector<TextEdit>& edits, const std::filesystem::path& folder,
+               const report::Secrets& secrets);
 
 }  // namespace logquake::scenario::advice

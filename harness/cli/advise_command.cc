@@ -147,7 +147,8 @@ int advise_command(const Settings& settings, const Catalog& catalog) {
              result->files.empty() ? "" : " and the examples for `run`", destination.path()));
   if (!result->patch.empty())
     (settings.format == "text" ? print : print_error)(
-        format("To change your files, run in the scenario's folder:\n  git apply {}\n",
+        format("{}\n  git apply {}    # in the scenario's folder\n",
+               advice::verification_text(result->patch_check),
                shell_quoted(std::filesystem::proximate(
                                 destination.path() + "/advice.patch",
                                 std::filesystem::absolute(scenario->asked_for).parent_path())
