@@ -7,6 +7,7 @@
 #include "scenarios/config/patterns.h"
 #include "scenarios/config/variables.h"
 #include "scenarios/init/program_imports.h"
+#include "scenarios/init/program_search.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 
@@ -296,11 +297,7 @@ class CommandSearch {
 
   std::vector<const ProjectFile*> sources_in(const std::string& folder, std::string_view name,
                                              std::string_view content) const {
-    auto found = project_.find(name, content);
-    std::erase_if(found, [&folder](const auto* each) {
-      return !path_below(folder, each->name) || is_test_file(each->name);
-    });
-    return found;
+    return sources_of(project_, {.sources = {folder}}, name, content);
   }
 
   void add_go_module(const std::string& folder) {
@@ -354,8 +351,7 @@ class CommandSearch {
     }
     if (!mains.empty()) return;
     // The client is in a library, so the modules that depend on it are the programs.
-    for (const auto* other :
-         project_.find(R"(/(pom\.xml|build\.gradle(\.kts)?)$)", R"(\A(?![\s\S]*<module>))")) {
+    for (const auto* other : jvm_modules_) {
       if (mentions(other->text.text, name) && owner_of(other->name) == nullptr)
         add_module(parent_of(other->name));
     }
@@ -366,6 +362,8 @@ class CommandSearch {
   const std::set<std::string>& clients_;
   const std::vector<FoundProgram>& known_;
   ImportGraph graph_;
+  std::vector<const ProjectFile*> jvm_modules_ =
+      project_.find(R"(/(pom\.xml|build\.gradle(\.kts)?)$)", R"(\A(?![\s\S]*<module>))");
   std::string manual_;  // the files that say how to start the project
   std::set<std::string> imported_;
   std::set<std::string> started_;

@@ -169,10 +169,11 @@ class FlowDraft {
 
   /// The path of a POST route without parameters; empty if the code has none.
   std::string post_route(const Flow& flow) {
-    auto files = project_.find(R"(\.(py|[mc]?[jt]s|go|java|kt)$)", "(?i)post");
+    auto files =
+        sources_of(project_, *flow.program, R"(\.(py|[mc]?[jt]s|go|java|kt)$)", "(?i)post");
     prefer(files, [&flow](const auto* file) { return flow.files.contains(file->name); });
     for (const auto* file : files) {
-      if (is_test_file(file->name) || !contains(owners_of(file->name), &flow)) continue;
+      if (!contains(owners_of(file->name), &flow)) continue;
       const auto& text = file->text.text;
       const auto routes = config::all_matches(
           text,

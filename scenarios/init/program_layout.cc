@@ -286,8 +286,7 @@ class Layout {
 }  // namespace
 
 bool FoundProgram::has_source(const std::string& file) const {
-  return std::ranges::any_of(
-      sources, [&file](const auto& each) { return path_below(each, file).has_value(); });
+  return std::ranges::any_of(sources, [&file](const auto& each) { return is_below(each, file); });
 }
 
 FoundProgram FoundProgram::with_command(const std::string& other_name,

@@ -21,11 +21,9 @@ using config::captured;
 using config::has_match;
 
 bool has_code(const Project& project, const FoundProgram& program, std::string_view pattern) {
-  return std::ranges::any_of(
-      project.find(R"(\.(py|[mc]?[jt]s|go|java|kt|sh|properties)$|package\.json$)", pattern),
-      [&](const auto* file) {
-        return program.has_source(file->name) && !is_test_file(file->name);
-      });
+  return !sources_of(project, program,
+                     R"(\.(py|[mc]?[jt]s|go|java|kt|sh|properties)$|package\.json$)", pattern)
+              .empty();
 }
 
 /// The nearest one in or above the folder; empty if there is none.
@@ -43,10 +41,16 @@ std::string dot_env_for(const ProjectFolder& files, std::string folder) {
 
 /// Without an example file, a README often lists the lines for .env.
 void add_documented_variables(const Project& project, FoundProgram& program) {
-  auto readmes = project.find(R"((?i)(^|/)readme[^/]*$)", R"(\.env\b|export )");
+  std::vector<const ProjectFile*> readmes;
+  for (const auto& file : project.files) {
+    const auto folder = std::string_view(file.name).substr(0, file.name.rfind('/'));
+    if ((folder == file.name || is_below(folder, program.directory)) &&
+        has_match(file.name, R"((?i)(^|/)readme[^/]*$)") &&
+        has_match(file.text.text, R"(\.env\b|export )"))
+      readmes.push_back(&file);
+  }
   prefer(readmes, [&program](const auto* each) { return program.has_source(each->name); });
   for (const auto* readme : readmes) {
-    if (!path_below(parent_of(readme->name), program.directory)) continue;
     std::map<std::string, std::set<std::string>> values;
     for (
         const auto& line : all_matches(
@@ -189,8 +193,7 @@ void add_imported_packages(const Project& project, FoundProgram& program) {
       "motor numpy pandas pydantic pydantic_settings pymongo pymysql redis requests sqlalchemy "
       "sqlmodel";
   std::set<std::string> packages;
-  for (const auto* file : project.find(R"(\.py$)")) {
-    if (!program.has_source(file->name) || is_test_file(file->name)) continue;
+  for (const auto* file : sources_of(project, program, R"(\.py$)")) {
     for (const auto& each : all_matches(file->text.text, R"((?m)(?:^from |^import |\G, *)(\w+))")) {
       const auto& name = each.groups[1];
       if (renamed.contains(name)) packages.insert(renamed.at(name));

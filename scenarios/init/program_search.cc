@@ -23,7 +23,7 @@ using config::has_match;
 constexpr std::string_view runtime_images =
     "(^|/)(python|node|golang|openjdk|eclipse-temurin|amazoncorretto|maven|gradle)([:@]|$)";
 constexpr std::string_view client_libraries =
-    R"re((?m)^\s*(from|import) ((aio|confluent_|py)?kafka\s|faust|faststream|quixstreams|org\.(apache|springframework)\.kafka|org\.eclipse\.microprofile\.reactive\.messaging)|["'](kafkajs|kafka-node|node-rdkafka)["']|"github\.com/\S*/(sarama|kafka-go|kgo)"|\beachMessage\b|\bproducer\.send\()re";
+    R"re((?m)^\s*(from|import) ((aio|confluent_|py)?kafka\s|faust|faststream|quixstreams|org\.(apache|springframework)\.kafka|org\.eclipse\.microprofile\.reactive\.messaging)|["'](kafkajs|kafka-node|node-rdkafka|@confluentinc/kafka-javascript)["']|"github\.com/\S*/(sarama|kafka-go|kgo)"|\beachMessage\b|\bproducer\.send\()re";
 constexpr std::string_view server_images =
     "(?i)nginx|httpd|kafka|connect|spark|flink|airflow|jupyter|postgres|mysql|mariadb|grafana|"
     "prometheus|envoy|haproxy";
@@ -49,8 +49,10 @@ class ProgramSearch {
          {&application.groups, &application.producers, &application.streams}) {
       for (const auto& client : *clients) client_files_.insert(file_of(client));
     }
-    for (const auto* file : project.find(R"(\.(py|[mc]?[jt]s|go|java|kt)$)", client_libraries)) {
-      if (!is_test_file(file->name)) client_files_.insert(file->name);
+    for (const auto* file :
+         sources_of(project, {.sources = {"."}}, R"(\.(py|[mc]?[jt]s|go|java|kt)$)",
+                    "kafka|sarama|kgo|faust|stream|messaging|eachMessage|producer")) {
+      if (has_match(file->text.text, client_libraries)) client_files_.insert(file->name);
     }
     // A wrapper library can hide every call that shows a client.
     if (client_files_.empty()) {
@@ -388,9 +390,9 @@ class ProgramSearch {
                   const FoundProgram& store) const {
     const auto* name = store.command.front() == "mongod" ? "(?i)mongo" : "(?i)redis";
     return has_match(settings, name) ||
-           std::ranges::any_of(
-               project_.find(R"((package\.json|requirements\.txt|go\.mod|pom\.xml)$)", name),
-               [&program](const auto* file) { return program.has_source(file->name); });
+           !sources_of(project_, program, R"((package\.json|requirements\.txt|go\.mod|pom\.xml)$)",
+                       name)
+                .empty();
   }
 
   void keep_relevant() {
@@ -413,8 +415,10 @@ class ProgramSearch {
         });
       });
     }
-    for (std::size_t at = most; at < kept.size(); ++at)
-      draft_.skipped(format("{}: init writes at most {} programs", kept[at].origin, most));
+    std::vector<std::string> further;
+    for (std::size_t at = most; at < kept.size(); ++at) further.push_back(kept[at].name);
+    if (!further.empty())
+      draft_.skipped(format("{}: init writes at most {} programs", joined(further), most));
     kept.resize(std::min(kept.size(), most));
     found_ = std::move(kept);
   }
@@ -454,11 +458,23 @@ std::string configuration_text(const Project& project, const FoundProgram& progr
   auto text = joined(program.command, " ") + "\n";
   for (const auto& each : program.environment.all) text += format("{}={}\n", each.name, each.value);
   for (
-      const auto* file : project.find(
+      const auto* file : sources_of(
+          project, program,
           R"(^(?!.*(compose|lock|package|tsconfig)[^/]*$).*((^|/)\.env|\.(ya?ml|properties|ini|toml)|(?i:config|settings)[^/]*\.\w+)$)")) {
-    if (program.has_source(file->name) && !is_test_file(file->name)) text += file->text.text + "\n";
+    text += file->text.text + "\n";
   }
   return text;
+}
+
+std::vector<const ProjectFile*> sources_of(const Project& project, const FoundProgram& program,
+                                           std::string_view name, std::string_view content) {
+  std::vector<const ProjectFile*> found;
+  for (const auto& file : project.files) {
+    if (program.has_source(file.name) && has_match(file.name, name) && !is_test_file(file.name) &&
+        (content.empty() || has_match(file.text.text, content)))
+      found.push_back(&file);
+  }
+  return found;
 }
 
 std::string file_of(const FoundClient& client) {

@@ -23,4 +23,8 @@ std::string configuration_text(const Project& project, const FoundProgram& progr
 /// "src/app.py" of a client's "src/app.py:12".
 std::string file_of(const FoundClient& client);
 
+/// Project::find() among the program's own files, without tests.
+std::vector<const ProjectFile*> sources_of(const Project& project, const FoundProgram& program,
+                                           std::string_view name, std::string_view content = "");
+
 }  // namespace logquake::scenario::init

@@ -75,6 +75,9 @@ class ProgramsDraft {
       draft_.found(format("program {} from {}: {}", program.name, program.origin,
                           secrets_of(program).hide(joined(words, " "))));
     }
+    if (!missing_services_.empty())
+      draft_.guessed("that the programs work without these services, which are not simulated: " +
+                     joined({missing_services_.begin(), missing_services_.end()}));
     report_other_services();
     std::erase_if(programs_, [](const auto& each) { return each.is_migration; });
     return std::move(programs_);
@@ -94,8 +97,14 @@ class ProgramsDraft {
     return report::Secrets({text});
   }
 
+  const std::string& configuration_of(const FoundProgram& program) const {
+    auto& text = configurations_[program.origin + joined(program.command)];
+    if (text.empty()) text = configuration_text(project_, program);
+    return text;
+  }
+
   bool uses(const FoundProgram& program, const ComposeService& service) const {
-    const auto text = configuration_text(project_, program);
+    const auto& text = configuration_of(program);
     const auto is_named = [&text](const std::string& host) {
       return mentions(text, "//" + host) || mentions(text, "@" + host) ||
              mentions(text, "=" + host) || mentions(text, ": " + host);
@@ -110,8 +119,8 @@ class ProgramsDraft {
 
   bool is_in_code(const FoundProgram& program, const std::string& host) const {
     return std::ranges::any_of(project_.files, [&](const ProjectFile& file) {
-      return config::is_source_file(file.name) && mentions(file.text.text, host) &&
-             program.has_source(file.name);
+      return program.has_source(file.name) && config::is_source_file(file.name) &&
+             mentions(file.text.text, host);
     });
   }
 
@@ -121,7 +130,11 @@ class ProgramsDraft {
   }
 
   void add_databases(const FoundProgram& program) {
-    auto unserved = databases_of(project_, program);
+    // The commands of one Go module, for example, have all their code in common.
+    const auto key = joined({program.sources.begin(), program.sources.end()}) + "\n" +
+                     config::as_properties(program.environment).text;
+    if (!databases_.contains(key)) databases_[key] = databases_of(project_, program);
+    auto unserved = databases_.at(key);
     for (const auto& [deployment, service] : services_) {
       const auto role = role_of(*service);
       if (role != Role::mysql && role != Role::postgres) continue;
@@ -194,13 +207,10 @@ class ProgramsDraft {
   }
 
   bool creates_tables(const FoundProgram& program) const {
-    return std::ranges::any_of(
-        project_.find(
-            R"((?<!\.md|\.sql|\.sh|lock|lock\.json)$)",
-            R"((?i)CREATE\s+TABLE|flyway|liquibase|alembic|ddl-auto\W+(update|create)|sql\.init|create_all|AutoMigrate|golang-migrate|\w\.sql["'])"),
-        [&](const auto* file) {
-          return program.has_source(file->name) && !is_test_file(file->name);
-        });
+    return !sources_of(
+                project_, program, R"((?<!\.md|\.sql|\.sh|lock|lock\.json)$)",
+                R"((?i)CREATE\s+TABLE|flyway|liquibase|alembic|ddl-auto\W+(update|create)|sql\.init|create_all|AutoMigrate|golang-migrate|\w\.sql["'])")
+                .empty();
   }
 
   void route(const FoundProgram& program, const ProgramDatabase& database,
@@ -331,11 +341,11 @@ class ProgramsDraft {
     return format("broker-{}", brokers++ % cluster_.brokers + 1);
   }
 
-  TextTable hosts_of(const FoundProgram& program, DraftTable& table) const {
+  TextTable hosts_of(const FoundProgram& program, DraftTable& table) {
     TextTable hosts;
     if (program.is_dependency) return hosts;
     if (database_hosts_.contains(program.origin)) hosts = database_hosts_.at(program.origin);
-    const auto text = configuration_text(project_, program);
+    const auto& text = configuration_of(program);
     int brokers = 0;
     for (const auto& [deployment, service] : services_) {
       const auto node = node_of(*service, brokers);
@@ -344,9 +354,7 @@ class ProgramsDraft {
           role_of(*service) == Role::other &&
           !has_match(service->image + " " + service->name,
                      "(?i)kafka|cp-|topic|init|setup|busybox"))
-        table.guesses.push_back(
-            format("program {}: it works without service {}, which is not simulated", program.name,
-                   service->name));
+        missing_services_.insert(service->name);
       // In a container, localhost is not the computer that publishes the ports.
       const bool is_published = program_for(service->name) == nullptr && !program.is_in_compose;
       if (node.empty() || (!is_used && !node.starts_with("broker-"))) continue;
@@ -435,8 +443,11 @@ class ProgramsDraft {
   std::vector<FoundProgram> programs_;
   Draft& draft_;
   std::set<std::string> tried_servers_;
-  TextTable named_servers_;                          // by engine and address
-  std::map<std::string, TextTable> database_hosts_;  // by the program's origin
+  TextTable named_servers_;                                        // by engine and address
+  std::map<std::string, TextTable> database_hosts_;                // by the program's origin
+  mutable TextTable configurations_;                               // by origin and command
+  std::map<std::string, std::vector<ProgramDatabase>> databases_;  // by sources and variables
+  std::set<std::string> missing_services_;
   std::set<std::string> names_;
   std::set<std::string> taken_ports_;
   std::vector<std::pair<const FoundProgram*, const FoundProgram*>> after_;

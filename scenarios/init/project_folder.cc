@@ -24,6 +24,12 @@ std::optional<std::string> path_below(const std::string& folder, const std::stri
   return rest.string();
 }
 
+bool is_below(std::string_view folder, std::string_view path) {
+  return folder == "." || ((path.size() == folder.size() ||
+                            (path.size() > folder.size() && path[folder.size()] == '/')) &&
+                           path.starts_with(folder));
+}
+
 ProjectFolder::ProjectFolder(const std::string& folder)
     : root_(path_in(fs::absolute(folder), ".")) {}
 

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace logquake::scenario::init {
@@ -13,6 +14,8 @@ std::string path_in(const std::string& base, const std::string& path);
 std::string parent_of(const std::string& path);
 /// The rest of `path`, which is "." for the folder itself; nothing if it lies elsewhere.
 std::optional<std::string> path_below(const std::string& folder, const std::string& path);
+/// Whether path_below() has a value, for normalized paths in the project. It is much faster.
+bool is_below(std::string_view folder, std::string_view path);
 
 /// Nothing outside the project exists for it, also not through a link.
 class ProjectFolder {

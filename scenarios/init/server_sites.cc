@@ -111,6 +111,11 @@ class ProgramSettings {
               R"((package\.json|requirements[^/]*|pyproject\.toml|Pipfile|pom\.xml|\.gradle(\.kts)?|go\.mod)$)"))
         code_and_manifests_.push_back(&file);
       if (is_code) {
+        // The patterns below are slow, and each needs one of these words.
+        if (!config::has_match(
+                text,
+                R"((?i)(db|pg)[._]?(name|db)|database|datasource|postgres|mysql|mariadb|@tcp|sasl|kafka)"))
+          continue;
         texts_.push_back({file.name, text, true});
         for (const auto& dsn :
              config::all_matches(text, R"re("([^"\n%{]*\bdbname=\w[^"\n%{]*)")re"))
@@ -261,6 +266,8 @@ class ProgramSettings {
   }
 
   std::optional<ProgramDatabase> from_keys(const Text& text, bool is_postgres) const {
+    if (!config::has_match(text.text, R"((?i)(name|db|database)["']?[ \t]*[:=])"))
+      return std::nullopt;
     auto key = format("{}(?:name|db|database)", database_prefix);
     if (config::has_match(text.text, drivers(is_postgres))) key += "|database";
     const auto name = value_in(text, key).value_or("");
