@@ -333,8 +333,7 @@ constexpr std::array<Door, 27> doors{{
     {"archive_entry.h", "harness/programs/image/tar_reader.cc", false},
     {"nettle/", "models/security/scram.cc harness/programs/image/sha256.h", false},
     {"pg_query.h", "models/postgres/sql/parser.cc", false},
-    {"pcre2.h", "sim/base/regex.cc", false},
-    {"pcre2.h", "scenarios/config/patterns.cc", false},
+    {"pcre2.h", "sim/base/regex.cc scenarios/config/patterns.cc", false},
     {"xxhash.h", "sim/base/hash.cc", false},
     {"nlohmann/",
      "reports/machine/json_report.cc reports/story/field_values.cc reports/html/page_data.cc "

@@ -50,6 +50,14 @@ constexpr LibraryRow library_rows[] = {
      "",
      "session.timeout.ms=10000",
      AutoCommit::received},
+    // lib/kafkajs/ of @confluentinc/kafka-javascript 1.11. This API stores an offset only after the handler.
+    {"confluent-js",
+     {},
+     "enable.idempotence=false retries=5 retry.backoff.ms=300 retry.backoff.max.ms=30000 "
+     "linger.ms=5 delivery.timeout.ms=300000 max.in.flight.requests.per.connection=1000000 "
+     "partitioner.class=murmur2_random",
+     "isolation.level=read_committed session.timeout.ms=30000 "
+     "partition.assignment.strategy=roundrobin"},
     // DEFAULT_CONFIG of KafkaProducer and KafkaConsumer.
     {"kafka-python",
      {},

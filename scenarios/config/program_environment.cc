@@ -40,7 +40,11 @@ Settings of_container(const ComposeService& service, const Location& at, Problem
   return variables;
 }
 
-Settings variables_in(const Value& element, const Settings& earlier, Problems& problems) {
+/// By path: many programs may come from one large file.
+using ComposeFiles = std::map<std::string, std::vector<ComposeService>>;
+
+Settings variables_in(const Value& element, const Settings& earlier, ComposeFiles& known,
+                      Problems& problems) {
   const Location at{{}, element.place};
   const auto& name = element.text();
   if (name.empty()) {
@@ -64,8 +68,9 @@ Settings variables_in(const Value& element, const Settings& earlier, Problems& p
     at.fail(problems, format("env_file: expected the service too, as in \"{}#SERVICE\"", name));
     return {};
   }
-  const auto services =
-      ConfigFile(*text, problems, example_variables(*text, at, problems)).services;
+  auto& services = known[path];
+  if (services.empty())
+    services = ConfigFile(*text, problems, example_variables(*text, at, problems)).services;
   const auto found = std::ranges::find(services, service, &ComposeService::name);
   if (found != services.end()) return of_container(*found, at, problems);
   at.fail(problems, format("env_file: expected a compose service \"{}\"", service));
@@ -77,13 +82,14 @@ Settings variables_in(const Value& element, const Settings& earlier, Problems& p
 void import_program_environments(Value& document, Problems& problems) {
   auto* programs = document.find("program");
   if (programs == nullptr) return;
+  ComposeFiles compose_files;
   for (auto& program : programs->elements()) {
     if (program.find("env_file") == nullptr) continue;
     const auto files = *program.find("env_file");
     program.remove("env_file");
     Settings variables;
     for (const auto& file : files.is(Value::Kind::list) ? files.elements() : std::vector{files})
-      variables.merge(variables_in(file, variables, problems));
+      variables.merge(variables_in(file, variables, compose_files, problems));
     if (program.find("env") == nullptr) program.set("env", Value::of_table()).place = files.place;
     auto& own = *program.find("env");
     for (const auto& each : variables.all) {

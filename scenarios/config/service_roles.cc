@@ -15,9 +15,9 @@ bool image_is(const ComposeService& service, std::string_view names) {
 }
 
 bool has_variable(const ComposeService& service, std::string_view names) {
-  const auto pattern = Regex::parse(names).value();
+  const auto pattern = format("^(?:{})$", names);
   return std::ranges::any_of(service.environment.all,
-                             [&](const Setting& each) { return pattern.matches(each.name); });
+                             [&](const Setting& each) { return has_match(each.name, pattern); });
 }
 
 bool runs_broker(const ComposeService& service, const std::string& command) {

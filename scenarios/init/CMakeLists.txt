@@ -1,9 +1,14 @@
 add_library(logquake_init
   application_search.cc
+  build_files.cc
   build_steps.cc
   client_calls.cc
+  client_doubts.cc
+  client_sources.cc
   clients.cc
   cluster.cc
+  command_clients.cc
+  command_lines.cc
   connector_search.cc
   connectors.cc
   database.cc
@@ -11,6 +16,7 @@ add_library(logquake_init
   draft.cc
   environments.cc
   image.cc
+  jvm_versions.cc
   init.cc
   observed_names.cc
   modules.cc

@@ -5,6 +5,8 @@
 #include "scenarios/config/patterns.h"
 #include "scenarios/config/spring.h"
 #include "scenarios/init/client_calls.h"
+#include "scenarios/init/client_sources.h"
+#include "scenarios/init/command_clients.h"
 #include "sim/base/ascii.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
@@ -34,23 +36,23 @@ std::set<std::string> topic_names(const Values& values) {
 class ApplicationSearch {
  public:
   ApplicationSearch(Project& project, Draft& draft)
-      : project_(project), draft_(draft), modules_(project, draft) {}
+      : project_(project),
+        draft_(draft),
+        modules_(project, draft),
+        sources_(project, modules_, draft),
+        commands_(project, modules_.build_files(), sites_) {}
 
   FoundApplication run() && {
     for (const auto& code : project_.symbols.codes) {
-      if (project_.symbols.steps_left < 0 || found_.groups.size() + found_.producers.size() > 300) {
-        draft_.skipped(format(
-            "clients in {} and further files: there are too many; run init in a smaller folder",
-            code.part()));
-        break;
-      }
       if (!has_match(code.text(), "(?i)kafka|sarama|kgo|producer|consumer|nestjs/microservices"))
         continue;
       add_unsimulated(code);
-      add_producers(code);
-      for (const auto& each : subscriptions(code)) add_consumer(code, each);
-      if (has_match(code.text(), "StreamsBuilder")) add_streams(code);
+      note_sites(code);
     }
+    add_sites();
+    add_wrapped_clients();
+    add_other_commands();
+    modules_.build_files().list_unknown_clients(draft_);
     for (const auto& module : modules_.spring()) add_configured_clients(module);
     add_property_files();
     for (const auto* file : project_.find(R"(\.sql$)", "(?i)kafka"))
@@ -59,6 +61,112 @@ class ApplicationSearch {
   }
 
  private:
+  static void note_place(std::vector<std::string>& places, const std::string& place) {
+    if (!contains(places, place)) places.push_back(place);
+  }
+
+  void note_sites(const SourceCode& code) {
+    const ClientSites own{&code, sent_topics(code), subscriptions(code)};
+    const bool has_calls = !own.sends.empty() || !own.reads.empty();
+    const bool is_known = has_calls && !modules_.library_of(code).empty();
+    if (is_known || has_match(code.text(), "StreamsBuilder")) {
+      sites_.push_back(own);
+    } else if (has_calls && has_match(code.text(), "(?i)kafka")) {
+      draft_.skipped(
+          format("{}: a client whose library is not known",
+                 place_of(code, own.sends.empty() ? own.reads[0].at : own.sends[0].begin)));
+    } else {
+      return;
+    }
+    std::vector<std::string> sends;
+    for (const auto& each : own.sends) note_place(sends, place_of(code, each.begin));
+    std::ranges::move(sends, std::back_inserter(found_.sends));
+    for (const auto& each : own.reads) note_place(found_.handlers, place_of(code, each.at));
+  }
+
+  bool is_full() const {
+    return project_.symbols.steps_left < 0 || found_.groups.size() + found_.producers.size() > 300;
+  }
+
+  void add_sites() {
+    for (const auto& [code, sends, reads] : sites_) {
+      if (is_full())
+        return draft_.skipped(format(
+            "clients in {} and further files: there are too many; run init in a smaller folder",
+            code->part()));
+      if (!sends.empty()) {
+        for (const auto& command : commands_.commands_for(*code, "producer"))
+          add_producers(*code, sends, command);
+      }
+      for (const auto& each : reads) {
+        for (const auto& command : commands_.commands_for(*code, "consumer"))
+          add_consumer(*code, each, command);
+      }
+      if (has_match(code->text(), "StreamsBuilder")) add_streams(*code);
+    }
+  }
+
+  /// A wrapper can hide each send and subscription, but not the place that builds the client.
+  void add_wrapped_clients() {
+    const auto& builds = modules_.build_files();
+    std::set<std::string> consuming;
+    for (const auto& place : found_.handlers) consuming.insert(builds.root_of(place));
+    for (const auto& code : project_.symbols.codes) {
+      for (const std::string role : {"producer", "consumer"}) {
+        const auto& calls = sources_.constructions(code, role);
+        if (calls.empty() || is_full() || sources_.is_claimed(code, role) ||
+            is_side_tool(code.part()) || modules_.library_of(code).empty())
+          continue;
+        // Spring projects often declare factories that nothing uses.
+        if (modules_.library_of(code) == "spring" && !sites_.empty()) continue;
+        const ClientUse use{&code, calls.front() - 1, role};
+        const auto place = place_of(code, use.at);
+        if (role == "producer") {
+          found_.producers.push_back({{}, {}, sources_.files_of(use), place});
+          note_place(found_.sends, place);
+        } else if (!consuming.contains(builds.root_of(place)) &&
+                   has_match(code.text(), "(?i)group")) {
+          for (const auto& command : commands_.commands_for(code, role))
+            add_consumer(code, {.at = use.at}, command);
+          note_place(found_.handlers, place);
+        } else {
+          draft_.skipped(place + ": a consumer whose subscription was not found");
+        }
+      }
+    }
+  }
+
+  void add_other_commands() {
+    for (const auto& client : commands_.other_clients(draft_)) {
+      note_place(client.group.empty() ? found_.sends : found_.handlers, client.source);
+      client.group.empty() ? found_.producers.push_back(client) : add_group(client);
+    }
+  }
+
+  ClientFiles files_of(ClientUse use, const ClientArguments& command) {
+    use.given = command.settings.at(use.role);
+    const auto [entry, is_new] =
+        files_.try_emplace({use.code, use.role + use.bean + joined(use.given)});
+    if (is_new) entry->second = sources_.files_of(use);
+    auto files = entry->second;
+    command.add_doubts(files, use.role);
+    return files;
+  }
+
+  /// An argument replaces a variable's default, but no literal or constant.
+  Values topics_of(const std::vector<Expression>& expressions,
+                   const ClientArguments& command) const {
+    Values all;
+    for (const auto& each : expressions.empty() ? std::vector<Expression>(1) : expressions) {
+      auto values = values_of({each});
+      if (!command.topics.empty() &&
+          (values.empty() || !has_match(each.text(), R"(["']\w|\b[A-Z_]{3,}\b)")))
+        values = {{joined({command.topics.begin(), command.topics.end()}, ",")}};
+      std::ranges::move(values, std::back_inserter(all));
+    }
+    return all;
+  }
+
   Values values_of(const std::vector<Expression>& expressions) const {
     Values all;
     for (const auto& each : expressions)
@@ -66,19 +174,18 @@ class ApplicationSearch {
     return all;
   }
 
-  static std::string place_of(const SourceCode& code, std::size_t at) {
-    return format("{}:{}", code.part(), code.location(at).place.line);
-  }
-
   void add_group(const FoundClient& client) {
     const auto known = std::ranges::find(found_.groups, client.group, &FoundClient::group);
     if (known == found_.groups.end()) return found_.groups.push_back(client);
     known->topics.insert(client.topics.begin(), client.topics.end());
+    if (sources_.differ(known->files, client.files))
+      draft_.skipped(
+          format("{}: this member of group {} has other settings than the simulated one in {}",
+                 client.source, client.group, known->source));
   }
 
-  void add_producers(const SourceCode& code) {
-    const auto sends = sent_topics(code);
-    if (sends.empty() || modules_.library_of(code).empty()) return;
+  void add_producers(const SourceCode& code, const std::vector<Expression>& sends,
+                     const ClientArguments& command) {
     std::map<std::string, std::vector<Expression>> by_template;
     for (const auto& each : sends)
       by_template[code.language() == "jvm" && code.is(each.begin - 2, {"send"})
@@ -89,19 +196,19 @@ class ApplicationSearch {
       by_template = {{by_template.rbegin()->first, sends}};
     for (const auto& [bean, own] : by_template)
       found_.producers.push_back({{},
-                                  topic_names(values_of(own)),
-                                  modules_.files_of(code, "producer", bean),
+                                  topic_names(topics_of(own, command)),
+                                  files_of({&code, own.front().begin, "producer", bean}, command),
                                   place_of(code, own.front().begin)});
   }
 
-  Values groups_of(const SourceCode& code, const Subscription& subscription,
-                   const ClientFiles& files) const {
+  Values groups_of(const SourceCode& code, const Subscription& subscription, const ClientUse& use,
+                   const ClientFiles& files) {
     if (!subscription.group.empty()) return values_of({subscription.group});
     auto own = group_ids(code);
     std::ranges::stable_sort(own, {}, [&](const Expression& each) {
       return subscription.at - each.begin;
     });  // those below wrap around
-    for (const auto* other : modules_.configuring(code, "consumer"))
+    for (const auto* other : sources_.configuring(use))
       std::ranges::move(group_ids(*other), std::back_inserter(own));
     for (const auto& each : own) {
       if (auto values = values_of({each}); !values.empty()) return values;
@@ -113,17 +220,17 @@ class ApplicationSearch {
     return {};
   }
 
-  void add_consumer(const SourceCode& code, const Subscription& subscription) {
+  void add_consumer(const SourceCode& code, const Subscription& subscription,
+                    const ClientArguments& command) {
     const auto library = modules_.library_of(code);
     if (library.empty()) return;
     const auto factory = values_of({code.argument(subscription.at - 1, "containerfactory")});
-    const std::pair key(&code,
-                        factory.empty() ? "kafkaListenerContainerFactory" : factory[0].value);
-    if (!consumer_files_.contains(key))
-      consumer_files_[key] = modules_.files_of(code, "consumer", key.second);
-    const auto& files = consumer_files_[key];
-    const auto topics = values_of(subscription.topics);
-    auto groups = groups_of(code, subscription, files);
+    const ClientUse use{&code, subscription.at, "consumer",
+                        factory.empty() ? "kafkaListenerContainerFactory" : factory[0].value};
+    const auto files = files_of(use, command);
+    const auto topics = topics_of(subscription.topics, command);
+    auto groups =
+        command.group.empty() ? groups_of(code, subscription, use, files) : Values{{command.group}};
     std::erase_if(groups, [](const auto& each) { return each.value.empty(); });
     const bool is_guess = groups.empty();
     const bool has_no_group =
@@ -164,11 +271,13 @@ class ApplicationSearch {
     const auto inputs = first_arguments(
         code, R"((?i:builder)(\(\))?\s*\.(<.*>)?(stream|table|globalTable)([<\[].*[>\]])?\()");
     if (inputs.empty()) return;
+    const ClientUse use{&code, inputs.front().begin, "streams"};
+    note_place(found_.handlers, place_of(code, use.at));
     FoundClient client{config::spring_value(modules_.spring_of(code.part()).properties,
                                             "spring.kafka.streams.application-id"),
-                       topic_names(values_of(inputs)), modules_.files_of(code, "streams"),
+                       topic_names(values_of(inputs)), sources_.files_of(use),
                        place_of(code, inputs.front().begin)};
-    for (const auto* other : modules_.configuring(code, "streams")) {
+    for (const auto* other : sources_.configuring(use)) {
       for (const auto& name : values_of(first_arguments(
                *other, R"re((APPLICATION_ID_CONFIG|"application\.id")(,|\] *=| to))re")))
         client.group = name.value;
@@ -242,9 +351,7 @@ class ApplicationSearch {
       const auto channel = key.value == "smallrye-kafka" || key.name.ends_with(".topic")
                                ? captured(key.name, R"(^(mp\.messaging\.\w+ing\.[^.]+\.)\w+$)")
                                : "";
-      if (binding.empty() ? channel.empty()
-                          : project_.find(R"(pom\.xml$|gradle)", "stream-(binder-)?kafka").empty())
-        continue;
+      if (binding.empty() ? channel.empty() : !has_kafka_binder_) continue;
       const auto topic = value(binding.empty() ? channel + "topic" : key.name);
       FoundClient client{
           value(binding.empty() ? channel + "group.id" : binding + "group"),
@@ -252,6 +359,7 @@ class ApplicationSearch {
           files(binding.empty() ? "quarkus" : "spring-cloud-stream"),
           format("{}:{}", module.file, key.at.place.line)};
       if (has_streams_binder && !binding.empty()) {
+        note_place(found_.handlers, client.source);
         add_bound_topics(captured(key.name, R"(bindings\.(\w+))"),
                          has_match(key.name, "-in-|(?i:input)"), client);
         continue;
@@ -259,8 +367,10 @@ class ApplicationSearch {
       if (!has_match(key.name, R"(-in[-.]|(?i:input)|\.incoming\.)") &&
           (client.group.empty() || has_match(key.name, "-out-"))) {
         found_.producers.push_back(client);
+        note_place(found_.sends, client.source);
         continue;
       }
+      note_place(found_.handlers, client.source);
       client.has_guessed_name = client.group.empty();
       if (client.has_guessed_name) client.group = captured(key.name, R"(([^.]+)\.\w+$)");
       if (client.has_guessed_name && channel.empty())
@@ -271,12 +381,14 @@ class ApplicationSearch {
     const bool has_code = std::ranges::any_of(project_.symbols.codes, [&](const SourceCode& each) {
       return each.language() == "jvm" && each.part().starts_with(module.folder);
     });
-    const auto spring = files(modules_.with_version("spring", module.file));
+    const auto spring = [&](const std::string& role) {
+      return sources_.with_version(files("spring"), role, module.file);
+    };
     const auto topics = topic_names({{value("spring.kafka.template.default-topic")}});
     if (const auto group = value("spring.kafka.consumer.group-id"); !group.empty() && !has_code)
-      add_group({group, {}, spring, module.file});
+      add_group({group, {}, spring("consumer"), module.file});
     if (!topics.empty() || (!has_code && module.configures("spring.kafka.producer.")))
-      found_.producers.push_back({{}, topics, spring, module.file});
+      found_.producers.push_back({{}, topics, spring("producer"), module.file});
   }
 
   void add_property_files() {
@@ -288,13 +400,21 @@ class ApplicationSearch {
                  file->name});
     for (const auto* file :
          project_.find(R"(producer[^/]*\.properties$)", R"((?m)^(acks|bootstrap))"))
-      found_.producers.push_back({{}, {}, {"java", {file->name}}, file->name});
+      found_.producers.push_back(
+          {{},
+           {},
+           sources_.with_version({"java", {file->name}}, "producer", file->name),
+           file->name});
   }
 
   const Project& project_;
   Draft& draft_;
   Modules modules_;
-  std::map<std::pair<const SourceCode*, std::string>, ClientFiles> consumer_files_;
+  ClientSources sources_;
+  std::vector<ClientSites> sites_;
+  CommandClients commands_;
+  bool has_kafka_binder_ = !project_.find(R"(pom\.xml$|gradle)", "stream-(binder-)?kafka").empty();
+  std::map<std::pair<const SourceCode*, std::string>, ClientFiles> files_;
   FoundApplication found_;
 };
 

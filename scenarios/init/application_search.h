@@ -1,7 +1,7 @@
 // Finds producers, consumer groups and Streams applications in source code and configuration.
 #pragma once
 
-#include "scenarios/init/modules.h"
+#include "scenarios/init/client_doubts.h"
 
 namespace logquake::scenario::init {
 
@@ -19,6 +19,9 @@ struct FoundApplication {
   std::vector<FoundClient> groups;
   std::vector<FoundClient> producers;
   std::vector<FoundClient> streams;
+  /// "FILE:LINE" of each one outside tests, also where no client above stands for it.
+  std::vector<std::string> handlers{};
+  std::vector<std::string> sends{};
 
   std::set<std::string> topics() const;
 };

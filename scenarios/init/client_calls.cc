@@ -32,7 +32,43 @@ std::string_view send_pattern(const SourceCode& code) {
   return R"(\.send\((?=\s*\{\s*(topic|acks|messages|compression))|(?i:producer)\w*[?!]?\s*\.(send|produce)\()";
 }
 
+std::string construction_pattern(const std::string& language, const std::string& role) {
+  if (role == "streams") return R"re((APPLICATION_ID_CONFIG|"application\.id")(,|\] *=| to))re";
+  const bool produces = role == "producer";
+  const auto* type = produces ? "Producer" : "Consumer";
+  if (language == "jvm")
+    return format(
+        R"((?<!class |public )\b(DefaultKafka{0}Factory|Kafka{0}|{1}Options\s*\.(<.*>)?create)\s*(<[^()=;]*>|\[.*\])?\()",
+        type, produces ? "Sender" : "Receiver");
+  if (language == "py")
+    return format(
+        R"((?<!class |def )\b((AIOKafka|Kafka|Serializing|Deserializing|Avro){0}\(|{0}\((?!\))|KafkaBroker\())",
+        type);
+  if (language == "go")
+    return format(
+        R"((sarama|kafka)\.New(Sync|Async)?{}(Group)?(FromClient)?\(|kgo\.NewClient\(|\bk\w*\.{}\s*\{{)",
+        type, produces ? "Writer(Config)?" : "ReaderConfig");
+  if (language == "js")
+    return format(
+        R"(\.{}\(|new (\w+\.(Kafka|HighLevel)?|(?=\w+\(\s*\{{)(Kafka|HighLevel)?){}\(|({})\w*(<.*>)?\()",
+        role, type, produces ? R"(ClientsModule\.register)" : "(create|connect)Microservice");
+  return format(R"({}Builder<[^(]*\(|ClientConfig::new\()", type);
+}
+
 }  // namespace
+
+std::vector<std::size_t> client_constructions(const SourceCode& code, const std::string& role) {
+  // One constructor of these libraries serves both roles.
+  if (has_match(code.text(), R"(kgo\.NewClient|ClientConfig::new|KafkaBroker\()") &&
+      !has_match(code.text(),
+                 role == "producer" ? "(?i)produce|publish|acks" : "(?i)consume|subscribe"))
+    return {};
+  return code.after(construction_pattern(code.language(), role));
+}
+
+std::string place_of(const SourceCode& code, std::size_t at) {
+  return format("{}:{}", code.part(), code.location(at).place.line);
+}
 
 std::vector<Expression> first_arguments(const SourceCode& code, std::string_view call) {
   std::vector<Expression> all;

@@ -45,17 +45,17 @@ class ClientDraft {
   };
 
   void add_unrun_code() {
-    const auto places = [](const std::vector<FoundClient>& clients) {
-      std::vector<std::string> all;
+    const auto places = [](const std::vector<FoundClient>& clients, std::vector<std::string> all) {
       for (const auto& each : clients) {
         if (!contains(all, each.source)) all.push_back(each.source);
       }
       return all;
     };
     if (!application_.groups.empty() || !application_.producers.empty() ||
-        !application_.streams.empty())
-      draft_.skipped(
-          report::unrun_code_gap(places(application_.groups), places(application_.producers)));
+        !application_.streams.empty() || !application_.handlers.empty() ||
+        !application_.sends.empty())
+      draft_.skipped(report::unrun_code_gap(places(application_.groups, application_.handlers),
+                                            places(application_.producers, application_.sends)));
   }
 
   static void add_files(DraftTable& table, const FoundClient& client) {

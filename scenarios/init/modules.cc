@@ -2,18 +2,13 @@
 
 #include <algorithm>
 
-#include "scenarios/config/code_settings.h"
-#include "scenarios/config/definitions.h"
 #include "scenarios/config/patterns.h"
 #include "scenarios/config/spring.h"
-#include "sim/base/contains.h"
 #include "sim/base/format.h"
-#include "sim/base/text.h"
 
 namespace logquake::scenario::init {
 namespace {
 
-using config::captured;
 using config::has_match;
 using config::SourceCode;
 
@@ -34,29 +29,14 @@ constexpr LibraryMark library_marks[] = {
     {"go", "segmentio/kafka-go", "kafka-go"},
     {"go", "twmb/franz-go", "franz-go"},
     {"js", R"(Transport\.KAFKA|ClientKafka|(?s)kafkajs.*@(Message|Event)Pattern)", "nestjs"},
+    // That package also has node-rdkafka's callback API.
+    {"js", R"((?s)\bKafkaJS\b.*kafka-javascript|kafka-javascript.*(\bKafkaJS\b|/kafkajs))",
+     "confluent-js"},
     {"js", "node-rdkafka|kafka-javascript", "node-rdkafka"},
     {"js", "kafkajs", "kafkajs"},
     {"cs", R"(Confluent\.Kafka|I(Producer|Consumer)<\w+,|(Producer|Consumer)Builder<)",
      "confluent-kafka-dotnet"},
     {"rs", "rdkafka", "rust-rdkafka"}};
-
-/// Where a client of that role gets its settings.
-std::string construction_of(const std::string& role) {
-  if (role == "streams") return R"(StreamsConfig\.|"application\.id")";
-  const bool produces = role == "producer";
-  return format(
-      R"(Kafka{0}Factory\s*[<(]|(?<!class |def |func |public )\b(AIOKafka|Kafka|Serializing|Deserializing|Avro)?{0}(<[^(]*>)?\([^)]|{0}Builder<|\.{1}\(|(sarama|kafka)\.New\w*{0}|kgo\.NewClient|ClientConfig::new|{2})",
-      produces ? "Producer" : "Consumer", role,
-      produces ? R"(\.Writer(Config)?\s*\{|ClientsModule\.reg)"
-               : R"(\.ReaderConfig\s*\{|(create|connect)Microservice)");
-}
-
-// Source: the dependency versions of each Spring Boot release.
-std::string clients_of_boot(const std::string& version) {
-  constexpr std::array clients{"1.0", "2.0", "2.3", "2.5", "2.6", "2.7", "3.0", "3.1"};
-  const auto minor = parse_number<std::size_t>(captured(version, R"(^2\.([0-7])\.)"));
-  return minor ? clients.at(*minor) : "";
-}
 
 }  // namespace
 
@@ -65,10 +45,10 @@ bool SpringModule::configures(std::string_view prefix) const {
                              [&](const auto& each) { return each.name.starts_with(prefix); });
 }
 
-Modules::Modules(Project& project, Draft& draft)
-    : project_(project),
-      dependencies_(project.find(
-          R"((pom\.xml|\.gradle(\.kts)?|\.sbt|package\.json|go\.mod|requirements[^/]*\.txt|(pyproject|Cargo)\.toml|\.lock|\.csproj)$)")) {
+Modules::Modules(Project& project, Draft& draft) : project_(project), build_files_(project) {
+  for (const auto* file : project.find(R"((pom\.xml|\.gradle(\.kts)?)$)",
+                                       R"(spring-cloud-(starter-([\w-]+-)?config|config-client))"))
+    remotely_configured_.insert(build_files_.root_of(file->name));
   auto& symbols = project.symbols;
   for (const auto& deployment : project.deployments) {
     if (deployment.file.format != config::ConfigFile::Format::compose ||
@@ -117,12 +97,29 @@ Modules::Modules(Project& project, Draft& draft)
     }
     symbols.add_file(file->text, file->name);
   }
-  for (const auto& code : symbols.codes) {
-    const auto* mark = std::ranges::find_if(library_marks, [&](const auto& each) {
-      return each.language == code.language() && has_match(code.text(), each.import);
-    });
-    if (mark != std::end(library_marks)) imports_[&code] = mark->library;
+  for (const auto& code : symbols.codes) add_client_code(code);
+  for (const auto& [root, codes] : client_codes_) {
+    const std::string_view words =
+        std::ranges::count(spring_, root, &SpringModule::folder) > 0
+            ? "(?i)common|shared|infra"
+            : "(?i)common|shared|lib|core|kafka|infra|pkg|packages|messag|config";
+    if (codes.front()->language() == "cs")
+      shared_roots_[root] = "";
+    else if (has_match(root, words))
+      shared_roots_[root] = words;
   }
+}
+
+void Modules::add_client_code(const SourceCode& code) {
+  const auto* mark = std::ranges::find_if(library_marks, [&](const auto& each) {
+    return each.language == code.language() && has_match(code.text(), each.import);
+  });
+  if (mark != std::end(library_marks)) imports_[&code] = mark->library;
+  if (imports_.contains(&code) || !code.uses("bootstrapservers").empty() ||
+      !code.uses("acks").empty() ||
+      has_match(code.text(),
+                R"((?i)auto.offset.reset|enable.auto.commit|\.(?-i:producer|consumer)\()"))
+    client_codes_[build_files_.root_of(code.part())].push_back(&code);
 }
 
 void Modules::add_spring_module(const ProjectFile& file, Draft& draft) {
@@ -162,44 +159,38 @@ void Modules::add_spring_module(const ProjectFile& file, Draft& draft) {
 
 const SpringModule& Modules::spring_of(const std::string& file) const {
   static const SpringModule missing;
+  for (const auto& each : spring_) {
+    if (file.starts_with(each.folder)) return each;
+  }
   const auto nearest = std::ranges::max_element(spring_, {}, [&](const SpringModule& each) {
-    return std::tuple(file.starts_with(each.folder),
-                      file.starts_with(each.folder) || each.configures("spring.kafka."),
-                      config::closeness(each.folder, file));
+    return std::pair(each.configures("spring.kafka."), config::closeness(each.folder, file));
   });
   return nearest == spring_.end() ? missing : *nearest;
 }
 
-std::string Modules::root_of(const std::string& file) const {
-  std::string root;
-  for (const auto* each : dependencies_) {
-    const auto folder = std::string_view(each->name).substr(0, each->name.rfind('/') + 1);
-    if (file.starts_with(folder) && folder.size() > root.size()) root = folder;
-  }
-  return root;
+bool Modules::is_fully_configured(const std::string& file) const {
+  const auto& module = spring_of(file);
+  if (remotely_configured_.contains(module.folder) ||
+      has_match(config::spring_value(module.properties, "spring.config.import"),
+                "configserver:|consul:|nacos:"))
+    return false;
+  return file.starts_with(module.folder) || std::ranges::count_if(spring_, [](const auto& each) {
+                                              return each.configures("spring.kafka.");
+                                            }) == 1;
 }
 
 std::vector<const SourceCode*> Modules::neighbours(const SourceCode& code) const {
+  const auto root = build_files_.root_of(code.part());
   std::vector<const SourceCode*> near;
-  const auto root = root_of(code.part());
-  for (const auto& other : project_.symbols.codes) {
-    if (other.language() != code.language() ||
-        (!imports_.contains(&other) && other.uses("bootstrapservers").empty() &&
-         other.uses("acks").empty()))
-      continue;
-    const auto home = root_of(other.part());
-    const auto own_steps =
-        home.substr(static_cast<std::size_t>(std::ranges::mismatch(home, root).in1 - home.begin()));
-    const bool is_application = std::ranges::count(spring_, home, &SpringModule::folder) > 0;
-    if (home == root || code.language() == "cs" ||
-        has_match(own_steps,
-                  is_application
-                      ? "(?i)common|shared|infra"
-                      : "(?i)common|shared|lib|core|kafka|infra|pkg|packages|messag|config"))
-      near.push_back(&other);
+  if (client_codes_.contains(root)) near = client_codes_.at(root);
+  for (const auto& [home, words] : shared_roots_) {
+    const std::string_view own_steps(std::ranges::mismatch(home, root).in1, home.end());
+    if (home != root && has_match(own_steps, words))
+      std::ranges::copy(client_codes_.at(home), std::back_inserter(near));
   }
+  std::erase_if(near, [&](const auto* each) { return each->language() != code.language(); });
   std::ranges::stable_sort(near, std::greater<>(), [&](const SourceCode* each) {
-    return config::closeness(each->part() + "/", code.part() + "/");
+    return std::pair(each == &code, config::closeness(each->part(), code.part()));
   });
   return near;
 }
@@ -214,154 +205,14 @@ std::string Modules::library_of(const SourceCode& code) const {
   return {};
 }
 
-std::string Modules::with_version(const std::string& library, const std::string& file) const {
-  auto files = dependencies_;
-  std::ranges::stable_sort(files, std::greater<>(), [&](const auto* each) {
-    return std::pair(config::closeness(each->name, file),
-                     file.starts_with(captured(each->name, "(.*/)")));
-  });
-  for (const auto* each : files) {
-    const auto& text = each->text.text;
-    auto version =
-        library == "kafka-python"
-            ? captured(
-                  text,
-                  R"re((?i)kafka[-_]python(?:-ng)?(?:\[.*\])?(?:"\nversion)? *(?:[=~]= *|= *"[\^~]?)(\d[\d.]*))re")
-            : "";
-    // The fork stayed at the defaults of 2.0.
-    if (library == "kafka-python" && has_match(text, "kafka-python-ng")) version = "2.0";
-    if (library == "java" || library == "spring") {
-      version = captured(
-          text,
-          R"re((?:kafka-clients(?:</artifactId>\s*<version>|:|["'], *version: *["']|" % ")|<kafka\.version>|kafkaVersion *= *["'])([0-4]\.[\d.]+))re");
-      const auto boot = captured(
-          text,
-          R"re((?:spring-boot-(?:starter-parent|dependencies)</artifactId>\s*<version>|springframework\.boot["']\)? version ["']|spring.boot\.version>)([\d.]+))re");
-      if (version.empty()) version = clients_of_boot(boot);
-      if (version.empty() && !boot.empty()) break;
-    }
-    if (!version.empty()) return library + " " + version;
-  }
-  return library;
+std::string Modules::import_of(const SourceCode& code) const {
+  return imports_.contains(&code) ? imports_.at(&code) : "";
 }
 
-std::vector<const SourceCode*> Modules::configuring(const SourceCode& code,
-                                                    const std::string& role) const {
-  const auto library = library_of(code);
-  auto near = neighbours(code);
-  near.resize(std::min<std::size_t>(near.size(), 60));
-  const auto construction = library == "spring" && role != "streams"
-                                ? format(R"((?i)Kafka{0}Factory\s*[<(]|{0}Config\.BOOTSTRAP)", role)
-                                : construction_of(role);
-  const auto has_settings = [&](const SourceCode* each) {
-    return !settings_in_code(*each, role, project_.symbols).settings.all.empty();
-  };
-  const auto maker = std::ranges::find_if(near, [&](const SourceCode* each) {
-    return (library_of(*each) == library || code.language() == "jvm") &&
-           has_match(each->text(), construction);
-  });
-  std::vector<const SourceCode*> found;
-  if (maker != near.end()) found.push_back(*maker);
-  // The settings may be built elsewhere, but not in a file that makes a client of its own.
-  if (maker != near.end() &&
-      !has_match(
-          (*maker)->text(),
-          R"((?i)bootstrap|NewConfig\(|(Writer|Reader)(Config)?\{|kgo\.|\.(producer|consumer)\(|brokers:|build\w+Properties)")) {
-    const auto shared = std::ranges::find_if(near, [&](const SourceCode* each) {
-      return !has_match(each->text(), construction) && has_settings(each);
-    });
-    if (shared != near.end()) found.insert(found.begin(), *shared);
-  }
-  // Whether kafka-go commits early shows where the reader is used.
-  if (library == "kafka-go" && role == "consumer") {
-    const auto reads = [](const SourceCode& each) {
-      return !each.uses("fetchmessage").empty() || !each.uses("readmessage").empty();
-    };
-    const auto& user =
-        *std::ranges::max_element(project_.symbols.codes, {}, [&](const SourceCode& each) {
-          return std::pair(reads(each), config::closeness(each.part() + "/", code.part() + "/"));
-        });
-    if (reads(user) && !contains(found, &user)) found.insert(found.begin(), &user);
-  }
-  if (!contains(found, &code) &&
-      (has_settings(&code) || (found.empty() && library != "spring") || library == "kafkajs"))
-    found.push_back(&code);
-  return found;
-}
-
-ClientFiles Modules::files_of(const SourceCode& code, const std::string& role,
-                              const std::string& name) const {
-  const auto library = library_of(code);
-  ClientFiles files{with_version(library, code.part())};
-  bool is_complete = false;
-  auto sources = configuring(code, role);
-  std::string bean;
-  if (library == "spring") {
-    for (const auto* other : neighbours(code)) {
-      if (!bean.empty() || other->uses(config::plain_name(name)).empty() ||
-          !has_match(other->text(), "DefaultKafka") || !functions_of(*other).contains(name))
-        continue;
-      sources = {other};
-      bean = name;
-    }
-  }
-  for (const auto* each : sources) {
-    auto settings = settings_in_code(*each, role, project_.symbols);
-    const bool has_several =
-        !bean.empty() &&
-        each->after(format(R"((?i)DefaultKafka{}Factory(<.*>)?\()", role)).size() > 1;
-    // A factory that is injected by its type would be cut off.
-    const auto own =
-        has_several
-            ? config::only_function(
-                  std::ranges::find(project_.files, each->part(), &ProjectFile::name)->text, bean)
-            : std::nullopt;
-    files.parts.push_back(each->part() + (own && has_match(own->text, R"(DefaultKafka\w+(<.*>)?\()")
-                                              ? "#" + bean
-                                              : ""));
-    files.variables.merge(settings.parts);
-    is_complete |=
-        has_match(each->text(),
-                  R"((?i)bootstrap.?servers\w*["'\]]* *([,=:]|to)|sarama|kafka-go|kgo|kafkajs)") &&
-        !has_match(each->text(), R"(\.build\w+Properties)");
-  }
-  for (const auto* each : sources) files.variables.erase(each->part());
-  // A factory bean with a map of its own replaces all of spring.kafka.
-  if (const auto& module = spring_of(code.part());
-      code.language() == "jvm" && (library == "spring" || module.configures("spring.kafka."))) {
-    // A file on the class path may be in another module.
-    const auto imports = config::spring_value(module.properties, "spring.config.import");
-    for (const auto* shared : project_.find(R"(main/resources/.*\.(ya?ml|properties)$)",
-                                            R"((?m)^spring\.kafka|^ +kafka:)")) {
-      const auto file = config::base_name(shared->name);
-      const auto names_it = [&](const SourceCode& each) {
-        return each.part().starts_with(module.folder) &&
-               !each.uses(config::plain_name("classpath:" + file)).empty();
-      };
-      if (!is_complete && !file.starts_with("application.") &&
-          (imports.find(file) != std::string::npos ||
-           std::ranges::any_of(project_.symbols.codes, names_it)))
-        files.parts.insert(files.parts.begin(), shared->name);
-    }
-    if (!is_complete && module.configures("spring.kafka."))
-      files.parts.insert(files.parts.begin(), module.file);
-    files.variables.insert(module.variables.begin(), module.variables.end());
-  } else if (!is_complete) {
-    auto near = project_.find(R"(\.properties$|appsettings\.json$|config[^/]*\.(ya?ml|json|toml)$)",
-                              "(?i)bootstrap.?servers");
-    std::erase_if(near, [&](const auto* each) {
-      return is_test_file(each->name) ||
-             has_match(config::base_name(each->name),
-                       role == "producer" ? "consumer|connect" : "producer|connect") ||
-             (!code.part().starts_with(config::scope_of(each->name)) && code.language() != "cs");
-    });
-    if (!near.empty())
-      files.parts.insert(files.parts.begin(),
-                         (*std::ranges::max_element(near, {}, [&](const auto* each) {
-                           return config::closeness(each->name, code.part());
-                         }))->name);
-  }
-  return files;
+bool is_side_tool(const std::string& file) {
+  // Below src/, "example" is part of a package's name.
+  return has_match(file,
+                   R"(^((?!src/)[^/]*/)*(examples?|samples?|scripts|tools|benchmarks?|e2e|hack)/)");
 }
 
 }  // namespace logquake::scenario::init

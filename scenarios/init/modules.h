@@ -1,19 +1,9 @@
-// The applications of a repository: their client library, and the files that configure their clients.
+// The applications of a repository: their source files, client libraries and Spring settings.
 #pragma once
 
-#include "scenarios/init/project.h"
+#include "scenarios/init/build_files.h"
 
 namespace logquake::scenario::init {
-
-/// What a [[workload]] or [[streams]] needs to get a client's settings.
-struct ClientFiles {
-  std::string library;
-  std::vector<std::string> parts{};
-  std::set<std::string> variables{};
-  std::vector<DraftAlternatives> alternatives{};
-
-  bool operator==(const ClientFiles&) const = default;
-};
 
 /// An application.yml or application.properties, under its active profiles.
 struct SpringModule {
@@ -35,26 +25,31 @@ class Modules {
   const SpringModule& spring_of(const std::string& file) const;
   /// By the file's imports, or those of its neighbours; without a version. Empty if there is none.
   std::string library_of(const config::SourceCode& code) const;
-  /// With the version in the nearest dependency file.
-  std::string with_version(const std::string& library, const std::string& file) const;
-  /// The source files that configure the client which `code` uses; later ones win.
-  std::vector<const config::SourceCode*> configuring(const config::SourceCode& code,
-                                                     const std::string& role) const;
-  /// `name` is that of the Spring bean that the code uses, where there are several.
-  ClientFiles files_of(const config::SourceCode& code, const std::string& role,
-                       const std::string& name = {}) const;
+  /// By its own imports alone.
+  std::string import_of(const config::SourceCode& code) const;
+  /// The files that may build or configure a client, nearest first, without other applications'.
+  std::vector<const config::SourceCode*> neighbours(const config::SourceCode& code) const;
+  /// False if a configuration server, or another application than spring_of(), may supply settings.
+  bool is_fully_configured(const std::string& file) const;
+  const BuildFiles& build_files() const { return build_files_; }
 
  private:
+  using CodesByRoot = std::map<std::string, std::vector<const config::SourceCode*>>;
+
   void add_spring_module(const ProjectFile& file, Draft& draft);
-  std::string root_of(const std::string& file) const;
-  /// Nearest first, without the files of other applications.
-  std::vector<const config::SourceCode*> neighbours(const config::SourceCode& code) const;
+  void add_client_code(const config::SourceCode& code);
 
   const Project& project_;
+  BuildFiles build_files_;
   std::vector<SpringModule> spring_;
-  std::vector<const ProjectFile*> dependencies_;
+  CodesByRoot client_codes_;
+  std::map<std::string, std::string_view> shared_roots_;  // with the words that mark a library
+  std::set<std::string> remotely_configured_;             // roots
   std::map<const config::SourceCode*, std::string> imports_;
   std::vector<std::pair<std::string, const config::ComposeService*>> services_;  // with "FILE#NAME"
 };
+
+/// An example, script or benchmark, whose client is not the application's.
+bool is_side_tool(const std::string& file);
 
 }  // namespace logquake::scenario::init

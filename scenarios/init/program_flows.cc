@@ -64,6 +64,9 @@ class FlowDraft {
     std::erase_if(application.streams, [this](const auto& each) {
       return claim(each, true, each.topics, each.outputs);
     });
+    // The programs run their own code; the clients that remain name their places themselves.
+    application.handlers.clear();
+    application.sends.clear();
     add_inputs();
     for (const auto& flow : flows_) {
       if (flow.produces && (!flow.consumes || !post_route(flow).empty())) add_requests(flow);
@@ -99,12 +102,20 @@ class FlowDraft {
   bool claim(const FoundClient& client, bool consumes, const std::set<std::string>& inputs,
              const std::set<std::string>& outputs) {
     const auto file = file_of(client);
-    if (std::ranges::none_of(flows_,
-                             [&](const Flow& each) { return each.program->has_source(file); }))
+    // A client that only a command line shows is the program with that command.
+    const auto started = std::ranges::find_if(flows_, [&](const Flow& each) {
+      return !client.group.empty() && has_match(file, "compose|Procfile|Dockerfile") &&
+             mentions(joined(each.program->command), client.group);
+    });
+    if (started == flows_.end() && std::ranges::none_of(flows_, [&](const Flow& each) {
+          return each.program->has_source(file);
+        }))
       return false;
     inputs_.insert(inputs.begin(), inputs.end());
     outputs_.insert(outputs.begin(), outputs.end());
-    const auto owners = owners_of(file, client.has_guessed_name ? "" : client.group);
+    const auto owners = started != flows_.end()
+                            ? std::vector{&*started}
+                            : owners_of(file, client.has_guessed_name ? "" : client.group);
     for (auto* flow : owners) {
       flow->inputs.insert(inputs.begin(), inputs.end());
       flow->outputs.insert(outputs.begin(), outputs.end());
