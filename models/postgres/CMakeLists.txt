@@ -96,6 +96,7 @@ logquake_library(postgres
     values/type.cc
     values/value.cc
     values/zone.cc
+  values/zoned_time.cc
   PUBLIC logquake::database
   PRIVATE logquake_external::pg_query Boost::context)
 

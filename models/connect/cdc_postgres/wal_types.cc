@@ -340,7 +340,7 @@ database::Column wal_column_of(const postgres::ColumnDescription& described) {
           .scale = -1,
           .members = described.enum_labels,
           .native_name = described.type_name};
-  if (described.typmod < 0) return column;
+  if (described.typmod < 0 || described.type_name.ends_with("bit")) return column;
   const std::int32_t declared = described.typmod - 4;  // lengths count the varlena header
   if (const WalForm form = wal_type_of(type).form; form == WalForm::numeric) {
     type.length = declared >> 16;

@@ -146,7 +146,8 @@ Type Context::type(const Syntax& type_name, std::string_view home, bool is_of_co
   if (!type && (name.name == "record" || find(ObjectKind::table, name, home)))
     refuse_sql("row types");
   if (!type) raise_error("42704", R"(type "{}" does not exist)", name.text());
-  if (type_name["typmods"] && type->kind != TypeKind::other) {
+  if (type_name["typmods"] &&
+      (type->kind != TypeKind::other || type->named->schema == "pg_catalog")) {
     std::vector<std::int32_t> modifiers;
     for (const auto& each : type_name["typmods"]) {
       if (!each["ival"])

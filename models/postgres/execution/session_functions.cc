@@ -74,6 +74,8 @@ std::optional<Type> type_named(const Context& context, const std::string& text) 
 }
 
 Value to_regtype(Context& context, Row& values) {
+  if (const auto defined = context.find<TypeDefinition>(QualifiedName::parse(values[0].text())))
+    return relation_name(context, *defined);
   const auto type = type_named(context, values[0].text());
   return type ? Value::of_text(sql_name(*type)) : Value();
 }
@@ -116,6 +118,8 @@ Value format_type(Context& context, Row& values) {
       type->scale = (modifier - 4) & 0xffff;
     } else if (is_string(type->element())) {
       type->length = modifier - 4;
+    } else if (native_name(*type).ends_with("bit")) {
+      type->length = modifier;
     } else {
       type->scale = modifier;
     }
@@ -228,8 +232,12 @@ std::optional<Expr> Binder::session_function(std::string_view name, Exprs& argum
   // Privileges are not checked: every role acts as a superuser.
   if (name == "pg_has_role" && (arguments.size() == 2 || arguments.size() == 3))
     return constant(Value::of_boolean(true), {TypeKind::boolean});
-  if (name == "pg_typeof" && arguments.size() == 1)
-    return constant(Value::of_text(sql_name(arguments[0].type)), *builtin_type("regtype"));
+  if (name == "pg_typeof" && arguments.size() == 1) {
+    const Type& type = arguments[0].type;
+    const auto text =
+        type.is(TypeKind::enumeration) ? quote_identifier(sql_name(type)) : sql_name(type);
+    return constant(Value::of_text(text), *builtin_type("regtype"));
+  }
   return std::nullopt;
 }
 

@@ -15,7 +15,7 @@ namespace {
 constexpr std::size_t max_prepared_objects = 16'384;
 constexpr std::size_t max_prepared_bytes = 64 << 20;
 constexpr std::string_view reported_settings =
-    "application_name default_transaction_read_only TimeZone";
+    "application_name client_encoding default_transaction_read_only TimeZone";
 
 SqlError malformed_message() { return sql_error("08P01", "invalid message format"); }
 

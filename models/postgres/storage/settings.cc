@@ -260,6 +260,8 @@ SqlResult<std::string> checked_parameter(const ParameterRow& row, std::string_vi
   if (row.name == "timezone") {
     if (const auto zone = Zone::named(value); !zone) return zone.error();
   }
+  // It converts nothing, but drivers decode by the name that is reported.
+  if (row.name == "client_encoding" && word == "sql_ascii") return std::string("SQL_ASCII");
   return std::string(allowed.empty() ? value : row.initial);
 }
 

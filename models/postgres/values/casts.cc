@@ -8,6 +8,7 @@
 #include "models/postgres/values/numbers.h"
 #include "models/postgres/values/scanner.h"
 #include "models/postgres/values/text_format.h"
+#include "models/postgres/values/zoned_time.h"
 #include "sim/base/format.h"
 
 namespace logquake::postgres {
@@ -142,6 +143,23 @@ Value fit_fraction(const Value& value, const Type& type) {
                                       : Value::of_integer(round(value.integer() - epoch) + epoch);
 }
 
+/// For timetz(p), bit(n) and varbit(n).
+SqlResult<Value> fit_other(Value value, const Type& type) {
+  if (type.scale >= 0) {
+    auto time = ZonedTime::parse(value.text());
+    if (!time) return time.error();
+    time->clock =
+        fit_fraction(Value::of_integer(time->clock), {.kind = TypeKind::time, .scale = type.scale})
+            .integer();
+    return time->value();
+  }
+  const auto bits = std::ssize(value.text());
+  if (type.length < 0 || bits == type.length ||
+      (bits < type.length && type.named->name == "varbit"))
+    return value;
+  return unsupported("a bit string of another length than " + to_string(type));
+}
+
 SqlResult<Value> cast_elements(const Value& array, const Type& from, const Type& to,
                                CastContext context, const Zone& zone) {
   if (to.is(TypeKind::bpchar) && to.length > 0 &&
@@ -179,6 +197,7 @@ SqlResult<Value> cast(Value value, const Type& from, const Type& to, CastContext
     if (!converted) return converted;
     return cast(std::move(*converted), to.without_modifier(), to, context, zone);
   }
+  if (to.is(TypeKind::other)) return fit_other(std::move(value), to);
   if (to.length < 0) return to.scale < 0 ? std::move(value) : fit_fraction(value, to);
   return is_string(to) ? fit_length(std::move(value), to, context)
                        : fit_precision(value.decimal(), to);

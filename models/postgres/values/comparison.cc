@@ -9,6 +9,7 @@
 #include "models/postgres/values/json.h"
 #include "models/postgres/values/numbers.h"
 #include "models/postgres/values/scanner.h"
+#include "models/postgres/values/zoned_time.h"
 
 namespace logquake::postgres {
 namespace {
@@ -65,6 +66,11 @@ void append_ordered_string(std::string& key, const std::string& text, const Type
     return append_ordered_text(key, "pg_catalog." + text);  // the schema is optional
   if (type.is(TypeKind::other) && type.named->name == "pg_lsn")
     append_ordered_integer(key, parse_lsn_value(text).value_or(0));
+  if (type.is(TypeKind::other) && type.named->name == "timetz") {
+    const auto time = ZonedTime::parse(text).value();
+    append_ordered_integer(key, time.clock - time.offset);
+    return append_ordered_integer(key, -time.offset);
+  }
   append_ordered_text(key, type.is(TypeKind::bpchar) ? strip_padding(text) : text);
 }
 

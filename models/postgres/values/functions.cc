@@ -24,7 +24,7 @@ constexpr std::string_view unmodelled_functions =
     "similar_to_escape sin stddev stddev_pop stddev_samp string_to_table tan timeofday translate "
     "trim_scale unaccent var_pop var_samp variance width_bucket daterange int4range int8range "
     "numrange tsrange tstzrange hashtextextended col_description obj_description format_type ^ |/ "
-    "||/ @ @@ @? #- <-> <=> ^@";
+    "uuidv4 uuidv7 ||/ @ @@ @? #- <-> <=> ^@";
 constexpr std::string_view unmodelled_prefixes =
     "any array covar regr has inet json jsonb justify lo make pg pgp regexp st to ts txid uuid";
 
@@ -208,7 +208,7 @@ SqlResult<Function> resolve_comparison(std::string_view name, std::span<const Ty
   if (type.is(TypeKind::float4) && !has(TypeKind::unknown) && !same_type(operands[0], operands[1]))
     type.kind = TypeKind::float8;
   if (type.is(TypeKind::other) && name != "=" && name != "<>" &&
-      !lists_word("char citext pg_lsn", type.named->name))
+      !lists_word("char citext pg_lsn timetz", type.named->name))
     return OverloadResolver(name, operands, true).missing();
   return Function{{type, type}, {TypeKind::boolean}, true, apply_comparison, std::string(name)};
 }

@@ -39,7 +39,7 @@ database::ColumnType nearest_shared_type(const Type& type) {
     case TypeKind::enumeration:
       return {.kind = Kind::enumeration, .length = 63, .members = type.named->labels};
     default:
-      if (type.is_array || type.length < 0) return {Kind::longtext, false, INT32_MAX};
+      if (!is_string(type) || type.length < 0) return {Kind::longtext, false, INT32_MAX};
       return {type.is(TypeKind::bpchar) ? Kind::character : Kind::varchar, false, type.length};
   }
 }

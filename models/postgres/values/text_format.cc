@@ -5,6 +5,7 @@
 #include "models/postgres/values/json.h"
 #include "models/postgres/values/numbers.h"
 #include "models/postgres/values/scanner.h"
+#include "models/postgres/values/zoned_time.h"
 #include "sim/base/bytes.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
@@ -116,6 +117,11 @@ SqlResult<Value> parse_text_input(std::string_view text, const Type& type) {
 
 SqlResult<Value> parse_without_modifier(std::string_view text, const Type& type, const Zone& zone) {
   if (type.is_array) return parse_array_input(text, type.element().without_modifier(), zone);
+  if (type.is(TypeKind::other) && type.named->name == "timetz") {
+    const auto time = ZonedTime::parse(text, zone);
+    if (!time) return time.error();
+    return time->value();
+  }
   switch (type.kind) {
     case TypeKind::boolean:
       return parse_boolean_input(text);

@@ -43,25 +43,25 @@ constexpr auto builtin_table = std::to_array<BuiltinType>({
     {"jsonb", 3802, 3807},
     {"regclass", 2205, 2210, 4},
     {"void", 2278, 0, 4},
-    {"char", 18, 1002},
-    {"regproc", 24, 1008},
-    {"xid", 28, 1011},
+    {"char", 18, 1002, 1},
+    {"regproc", 24, 1008, 4},
+    {"xid", 28, 1011, 4},
     {"xml", 142, 143},
-    {"point", 600, 1017},
+    {"point", 600, 1017, 16},
     {"path", 602, 1019},
-    {"box", 603, 1020},
+    {"box", 603, 1020, 32},
     {"polygon", 604, 1027},
-    {"line", 628, 629},
+    {"line", 628, 629, 24},
     {"cidr", 650, 651},
-    {"circle", 718, 719},
-    {"money", 790, 791},
-    {"macaddr", 829, 1040},
+    {"circle", 718, 719, 24},
+    {"money", 790, 791, 8},
+    {"macaddr", 829, 1040, 6},
     {"inet", 869, 1041},
-    {"timetz", 1266, 1270},
+    {"timetz", 1266, 1270, 12, "time with time zone"},
     {"bit", 1560, 1561},
-    {"varbit", 1562, 1563},
-    {"regtype", 2206, 2211},
-    {"pg_lsn", 3220, 3221},
+    {"varbit", 1562, 1563, -1, "bit varying"},
+    {"regtype", 2206, 2211, 4},
+    {"pg_lsn", 3220, 3221, 8},
     {"tsvector", 3614, 3643},
     {"int4range", 3904, 3905},
     {"numrange", 3906, 3907},
@@ -79,7 +79,10 @@ constexpr auto builtin_table = std::to_array<BuiltinType>({
 });
 
 const BuiltinType& builtin_entry(const Type& type) {
-  return builtin_table[static_cast<std::size_t>(type.kind)];
+  if (!type.named) return builtin_table[static_cast<std::size_t>(type.kind)];
+  static constexpr BuiltinType of_user{};
+  const auto* found = std::ranges::find(builtin_table, type.named->oid, &BuiltinType::oid);
+  return found == builtin_table.end() ? of_user : *found;
 }
 
 std::vector<Type> make_builtin_types() {
@@ -141,9 +144,13 @@ std::optional<Type> builtin_type_with_oid(Oid oid) {
 }
 
 SqlResult<Type> with_modifiers(Type type, std::span<const std::int32_t> modifiers) {
-  if (modifiers.empty() || type.kind == TypeKind::other) return type;
+  if (modifiers.empty()) return type;
   const std::int32_t first = modifiers[0];
   switch (type.kind) {
+    case TypeKind::other:
+      if (type.named->name == "timetz") type.scale = std::clamp(first, 0, 6);
+      if (type.named->name == "bit" || type.named->name == "varbit") type.length = first;
+      return type;
     case TypeKind::varchar:
     case TypeKind::bpchar:
       if (first < 1 || first > 10'485'760)
@@ -184,12 +191,13 @@ Oid oid_of(const Type& type) {
 std::int32_t typmod_of(const Type& type) {
   if (type.kind == TypeKind::interval) return 0x7fff0000 | type.scale;
   if (type.length < 0) return type.scale;
+  if (type.kind == TypeKind::other) return type.length;
   return (type.kind == TypeKind::numeric ? type.length << 16 | type.scale : type.length) + 4;
 }
 
 std::int16_t storage_length(const Type& type) {
   if (type.is(TypeKind::enumeration)) return 4;
-  if (type.is_array || type.named) return -1;
+  if (type.is_array) return -1;
   return builtin_entry(type).length;
 }
 
@@ -201,7 +209,7 @@ std::string native_name(const Type& type) {
 
 std::string sql_name(const Type& type) {
   if (type.is_array) return sql_name(type.element()) + "[]";
-  if (type.named || builtin_entry(type).sql_name.empty()) return native_name(type);
+  if (builtin_entry(type).sql_name.empty()) return native_name(type);
   return std::string(builtin_entry(type).sql_name);
 }
 
