@@ -144,6 +144,16 @@ class Scanner {
     return true;
   }
 
+  /// E'x', U&'x', $$x$$ or $tag$x$tag$
+  void add_postgres_literal(std::size_t begin) {
+    const auto quote = until(begin + 1, "'$ \n");
+    const auto opener = part(begin, quote + 1);
+    if (is_among(lower_case(opener), {"e'", "u&'"})) add_quoted(quote);
+    if (at_or_end(begin) != '$' || at_or_end(quote) != '$') return;
+    if (const auto size = part(quote + 1, until(quote, "\n")).find(opener); size != nowhere)
+      add(quote + 1, quote + 1 + size);
+  }
+
   void add_word(std::size_t begin) {
     if (add_quoted(begin)) return;
     auto end = until(begin, " \t\r\n\"'\\");
@@ -278,6 +288,7 @@ class Scanner {
           word_before(text_, begin) == "set" && lower_case(part(next, next + 4)) == "for ";
       const auto value = skip(names_user ? until(next, "=;") : next, "=( ");
       if (value > end && (at_or_end(value) == '\'' || value > next)) add_quoted(value);
+      if (value > end) add_postgres_literal(value);
     } else if (name.find('.') != nowhere && next > end && line_before(begin).empty() &&
                until(next, " \n") == until(next, "\n")) {
       add_rest_of_line(next);  // properties may have a blank for "="
@@ -407,6 +418,13 @@ bool is_secret_name(std::string_view name) {
                             "access_key_id",  "secretkey",    "secret_key",  "private_key",
                             "account_key",    "keystore_key", "signing_key", "encryption_key",
                             "master_key",     "license_key",  "jwt_key"}))
+    return true;
+  // "message.key" and "partition.key" are no secrets, so the word before "key" decides.
+  if (words.ends_with("key") &&
+      ends_with_any(words.substr(0, words.find_last_not_of('_', words.size() - 4) + 1),
+                    {"_app", "_application", "_client", "_consumer", "_auth", "_sas", "_shared",
+                     "_subscription", "_function", "_service", "_storage", "_account", "_access",
+                     "_private", "_master", "_hmac", "_ssh", "_ssl", "_tls"}))
     return true;
   // Environment variables are named more freely: STRIPE_KEY, DB_PASSWORD_PROD.
   if (!is_variable_name(name) || name.find('_') == nowhere || name.starts_with("KAFKA_"))
