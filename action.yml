@@ -17,7 +17,7 @@ inputs:
     description: The directory for the results
     default: logquake-results
   arguments:
-    description: Further arguments of the command, one on each line
+    description: Further options of the command, one on each line and without quotes, such as --jobs 1
     default: ''
   program:
     description: The path of logquake. By default the release of the Action's tag is downloaded, or its source is built

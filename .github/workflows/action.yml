@@ -6,6 +6,7 @@ permissions:
 jobs:
   hunt:
     runs-on: ubuntu-latest
+    container: debian:12
     steps:
       - uses: actions/checkout@v4
       - uses: ./
