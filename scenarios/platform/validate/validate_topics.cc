@@ -14,6 +14,7 @@ void check_subscription(const TopicForecast& forecast, const Value& topics, cons
                         Problems& problems) {
   for (const auto& element : topics.elements())
     check_subscription(forecast, element, path, problems);
+  if (topics.text().starts_with('^')) return;  // a pattern may wait for topics that come later
   for (const auto& topic : list_value(topics.text())) {
     if (const auto trouble = forecast.trouble_with_reading(topic); !trouble.empty())
       problems.add(topics.place, format("{}.topics: {}", path, trouble));
