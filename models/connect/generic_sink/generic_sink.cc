@@ -1,5 +1,7 @@
 #include "models/connect/generic_sink/generic_sink.h"
 
+#include <utility>
+
 #include "models/connect/facts.h"
 #include "models/connect/generic_sink/sink_delivery.h"
 #include "sim/base/format.h"
@@ -27,12 +29,14 @@ class GenericSinkTask : public SinkTask {
   explicit GenericSinkTask(SinkTaskContext& context) : context_(context) {}
 
   Status start(const Properties& properties) override {
-    delivery_ = delivery_of(properties);
+    properties_ = properties;
     return {};
   }
 
   Status put(const std::vector<SinkRecord>& records) override {
     for (const auto& record : records) {
+      if (std::exchange(topic_, record.topic) != record.topic)
+        delivery_ = delivery_of(properties_, topic_);
       if (delivery_.needs_primitive_key &&
           (record.key.is_null() || record.key.structure() != nullptr))
         return Error{ErrorCode::data,
@@ -65,7 +69,9 @@ class GenericSinkTask : public SinkTask {
   }
 
   SinkTaskContext& context_;
-  SinkDelivery delivery_;
+  Properties properties_;
+  std::string topic_;      // of the last record
+  SinkDelivery delivery_;  // for that topic
 };
 
 }  // namespace

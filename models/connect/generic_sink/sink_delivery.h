@@ -26,6 +26,7 @@ struct SinkDelivery {
   std::string text() const;
 };
 
-SinkDelivery delivery_of(const Properties& config);
+/// `topic` is the record's after its transformations. Without one, the answer is for the sink as a whole.
+SinkDelivery delivery_of(const Properties& config, const std::string& topic = {});
 
 }  // namespace logquake::connect

@@ -26,7 +26,8 @@ ConnectorFlows::ConnectorFlows(Connectors& connectors, const Topics& topics, Rea
       if (connector.outside || !connector.placed.reads(records.topic)) continue;
       auto& reader = connectors.reader_of(connector, records.topic);
       reader.is_hidden = false;
-      reader.is_idempotent = connector.placed.description().is_idempotent(connector.placed.config);
+      reader.is_idempotent = !reader.deduplicates_offsets &&
+                             connector.placed.description().is_idempotent(connector.placed.config);
     }
   }
   for (const auto& capture : captures_) {

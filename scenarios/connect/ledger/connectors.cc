@@ -410,7 +410,8 @@ TopicReader& Connectors::reader_of(const Connector& sink, const std::string& top
       {.kind = "sink", .to = "sink " + sink.placed.name, .group = sink.group(), .topic = topic});
   reader.deduplicates_offsets =
       sink.placed.is_generic_sink() &&
-      connect::delivery_of(sink.placed.config).identity == connect::SinkDelivery::Identity::offset;
+      connect::delivery_of(sink.placed.config, sink.placed.routed(topic).value_or(topic))
+              .identity == connect::SinkDelivery::Identity::offset;
   return reader;
 }
 
