@@ -146,7 +146,8 @@ add_library(logquake_connect
   plugins/unmodelled.cc
     plugins/unsimulated_settings.cc
   transforms/adjusted_names.cc
-  transforms/logical_table_router.cc)
+  transforms/logical_table_router.cc
+  data/debezium_version.cc)
 logquake_apart(worker/worker_config_table.cc)
 add_library(logquake::connect ALIAS logquake_connect)
 set_target_properties(logquake_connect PROPERTIES EXPORT_NAME connect)
@@ -196,4 +197,5 @@ logquake_test(connect
     cdc/cdc_definition_test.cc
     data/avro_types_test.cc
     plugins/unmodelled_test.cc
+    data/debezium_version_test.cc
   LIBRARIES logquake::connect logquake::sim_testing)

@@ -460,6 +460,9 @@ Settings import_worker(const ConfigFile& file, const ImportSite& site) {
   if (workers.empty())
     return refuse(file, site, "a worker's .properties, a compose file or one Strimzi KafkaConnect");
   compare_count(workers, site, "workers", 1);
+  // 2.7 is the default.
+  fill_in(site, "debezium",
+          captured(workers.front().image, R"(debezium/connect:(?!2\.7)(\d+(?:\.\d+){1,2}))"));
   if (has_match(workers.front().command.value, "connect-standalone") &&
       site.table.find("standalone") == nullptr)
     site.table.set("standalone", Value::of_boolean(true));

@@ -41,6 +41,7 @@ logquake_library(connect_system
     plan/row_route.cc
     plan/row_route_reader.cc
     plan/unstated_routes.cc
+  plan/workers_debezium.cc
     postgres_remedies.cc
     remedies.cc
     system.cc

@@ -1,7 +1,9 @@
 // Remedies for Debezium's PostgreSQL connector. Source: docs/spec/postgres.md, 5.2.
 #include <algorithm>
 
+#include "models/connect/data/debezium_version.h"
 #include "scenarios/common/section.h"
+#include "scenarios/connect/plan/workers_debezium.h"
 #include "scenarios/connect/postgres_excuses.h"
 #include "scenarios/connect/remedies.h"
 #include "scenarios/database/excuses.h"
@@ -46,8 +48,7 @@ class WalRemedies {
                "key."),
           "publication.autocreate.mode", "filtered");
     if (is({causes::start_without_server}))
-      set(next("This stands for an upgrade: Debezium retries its start from version 3.3."),
-          "connector.plugin.version", "3.3");
+      upgrade(next("This stands for an upgrade: Debezium retries its start from version 3.3."));
     if (is({excuses::dropped_slot, excuses::slot_not_on_standby})) snapshot_again();
     for (const auto& server : sections(document_, "database")) {
       if (is({excuses::lost_wal}) && server.has("fsync"))
@@ -75,6 +76,12 @@ class WalRemedies {
     }
   }
 
+  void upgrade(Remedy& remedy) const {
+    replace(remedy, connect::connector_version_setting, "3.3");
+    for (const auto& workers : sections(document_, "connect"))
+      workers.set_key(remedy, "debezium", "\"3.3\"");
+  }
+
   void use_failover_slots() {
     auto& remedy = next(
         "This needs PostgreSQL 17, Debezium 3.0.5 and a new slot. While a standby is down, no "
@@ -98,6 +105,9 @@ class WalRemedies {
                    format("'{}'", logquake::joined(own.mapped())));
     }
     set(remedy, "slot.failover", "true");
+    // Where no version is given, this setting implies one.
+    const auto version = connect::parse_debezium_version(workers_debezium(document_));
+    if (version && *version < connect::DebeziumVersion{3, 0, 5}) upgrade(remedy);
   }
 
   void separate_connectors() {

@@ -4,10 +4,12 @@
 #include <set>
 
 #include "models/cluster.h"
+#include "models/connect/data/debezium_version.h"
 #include "models/connect/generic_sink/sink_delivery.h"
 #include "scenarios/common/section.h"
 #include "scenarios/connect/excuses.h"
 #include "scenarios/connect/plan/placed_connector.h"
+#include "scenarios/connect/plan/workers_debezium.h"
 #include "scenarios/connect/postgres_excuses.h"
 #include "scenarios/database/plan/database_trial.h"
 #include "scenarios/kafka/excuses.h"
@@ -177,12 +179,19 @@ class ConnectRemedies {
                "errors.deadletterqueue.topic.name", "dead-letters");
   }
 
-  static void keep_tombstones(Remedy& remedy, const Section& connector) {
+  void keep_tombstones(Remedy& remedy, const Section& connector) const {
     if (connector.has("tombstones.on.delete"))
       connector.set(remedy, "tombstones.on.delete", "true");
-    for (const auto& alias : list_value(connector.settings.value("transforms"))) {
-      if (connector.value(format("transforms.{}.type", alias)).ends_with("extractnewrecordstate"))
-        connector.set(remedy, format("transforms.{}.drop.tombstones", alias), "false");
+    const auto config =
+        connect::with_debezium(connector_of(connector).config, workers_debezium(document_));
+    for (const auto& prefix : connect::unwrap_prefixes(config)) {
+      // The newer setting, or its default since 3.2, overrides drop.tombstones.
+      const auto mode = lower_case(connect::setting_in(
+          connect::transform_settings_of(config, prefix), connect::delete_mode_setting));
+      if (mode.empty()) connector.set(remedy, prefix + "drop.tombstones", "false");
+      if (mode == "drop" || mode == "rewrite")
+        connector.set(remedy, prefix + connect::delete_mode_setting,
+                      mode == "drop" ? "tombstone" : "rewrite-with-tombstone");
     }
   }
 

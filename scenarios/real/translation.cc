@@ -9,6 +9,7 @@
 #include "models/broker/config.h"
 #include "models/broker/replication_facts.h"
 #include "models/broker/topic_facts.h"
+#include "models/connect/data/debezium_version.h"
 #include "models/connect/data/json.h"
 #include "reports/plain_text.h"
 #include "scenarios/common/operator_plan.h"
@@ -119,7 +120,7 @@ void replace_zookeeper(Value& cluster, const KafkaPlan& plan, RealTranslation& r
 
 /// The models are of Debezium 2.7, and some of its settings have other names since.
 std::string for_installed_debezium(const PlacedConnector& connector, RealTranslation& result) {
-  auto config = connector.config;
+  auto config = connect::without_debezium_version(connector.config);
   const auto note = [&](const std::string& what) {
     result.changes.push_back(format("connector {}: {}", connector.name, what));
   };
@@ -130,6 +131,14 @@ std::string for_installed_debezium(const PlacedConnector& connector, RealTransla
     config["snapshot.mode"] = mode;
     note(format("snapshot.mode={} in place of {}", mode, old_mode));
   }
+  if (connect::debezium_version(connector.config) < connect::DebeziumVersion{3, 2, 0}) {
+    for (const auto& prefix : connect::unwrap_prefixes(config)) {
+      const auto name = prefix + connect::delete_mode_setting;
+      const auto mode = connect::nearest_delete_mode(connector.config, prefix);
+      if (std::exchange(config[name], mode) != mode)
+        note(format("{}={}, which is nearest to the older release", name, mode));
+    }
+  }
   // Debezium 3.6 takes MariaDB 10.11 for a later MySQL than 8.4, and fails on its SQL.
   if (connector.value("connector.class").ends_with(".MySqlConnector")) {
     config["connector.class"] = "io.debezium.connector.mariadb.MariaDbConnector";
@@ -137,8 +146,10 @@ std::string for_installed_debezium(const PlacedConnector& connector, RealTransla
       config.erase(name);
     note("MariaDbConnector in place of MySqlConnector, because the simulated server is MariaDB");
   }
-  if (auto entry = config.extract("table.name.format"))
-    config["collection.name.format"] = entry.mapped();
+  if (connector.is_cdc_sink()) {
+    if (auto entry = config.extract("table.name.format"))
+      config["collection.name.format"] = entry.mapped();
+  }
   connect::Json settings = connect::Json::Object();
   for (const auto& [name, value] : config) settings.set(name, value);
   connect::Json request = connect::Json::Object();
@@ -174,7 +185,8 @@ void translate_connect(const KafkaPlan& plan, const PlannedConnectors& connector
                         (installed.connectors.empty() ? "" : " with " + installed.connectors));
   for (std::size_t at = 0; at < connectors.declared.size(); ++at) {
     const auto& connector = connectors.declared[at];
-    if (connector.value("connector.class").starts_with("io.debezium.") &&
+    if ((connector.value("connector.class").starts_with("io.debezium.") ||
+         !connect::unwrap_prefixes(connector.config).empty()) &&
         !installed.connectors.empty())
       result.document.find("connector")
           ->elements()[at]

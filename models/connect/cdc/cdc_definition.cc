@@ -7,6 +7,7 @@
 #include "models/connect/cdc/cdc_keys.h"
 #include "models/connect/cdc/column_rules.h"
 #include "models/connect/cdc/postgres_settings.h"
+#include "models/connect/data/debezium_version.h"
 #include "sim/base/built_once.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
@@ -217,6 +218,7 @@ static ConfigDefinition build_cdc_definition() {
   std::vector<ConfigKey> keys{
       required_key("topic.prefix", Type::string).non_empty(),
       required_key("database.hostname", Type::string).non_empty(),
+      key(connector_version_setting, Type::string, ""),
       key("database.port", Type::int32, "3306"),
       required_key("database.user", Type::string),
       key("database.password", Type::password, ""),
@@ -295,7 +297,7 @@ ConfigDefinition cdc_definition_for(const Properties& config) {
 }
 
 std::vector<ConfigProblem> cdc_problems(const Properties& config) {
-  std::vector<ConfigProblem> problems;
+  auto problems = version_problems(config);
   for (const std::string kind : {"database", "schema", "table", "column"}) {
     const std::string excluded = kind + ".exclude.list";
     if (setting_in(config, kind + ".include.list").empty() || setting_in(config, excluded).empty())

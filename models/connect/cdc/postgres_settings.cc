@@ -5,6 +5,7 @@
 
 #include "models/connect/cdc/cdc_definition.h"
 #include "models/connect/cdc/cdc_keys.h"
+#include "models/connect/data/debezium_version.h"
 #include "models/connect/data/limits.h"
 #include "sim/base/built_once.h"
 #include "sim/base/format.h"
@@ -13,15 +14,6 @@
 
 namespace logquake::connect {
 namespace {
-
-using DebeziumVersion = std::array<int, 3>;
-constexpr auto version_setting = "connector.plugin.version";
-
-/// Settings that 2.7 lacks, with the version that added each.
-constexpr auto later_settings = std::to_array<std::pair<const char*, DebeziumVersion>>(
-    {{"slot.failover", {3, 0, 5}},
-     {"lsn.flush.mode", {3, 4, 0}},
-     {"offset.mismatch.strategy", {3, 4, 0}}});
 
 constexpr auto idle_postgres_keys = std::to_array<std::pair<const char*, const char*>>({
     {"slot.stream.params", "the plugin runs with its defaults"},
@@ -41,41 +33,6 @@ bool is_binlog_setting(std::string_view name) {
        "database.exclude.", "database.whitelist", "database.blacklist", "include.query",
        "connect.keep.", "connect.timeout.", "bigint.", "inconsistent.", "gtid.", "binlog."});
   return std::ranges::any_of(prefixes, [name](auto prefix) { return name.starts_with(prefix); });
-}
-
-/// "3.2.1.Final" or "3.2", which stands for its last patch release.
-std::optional<DebeziumVersion> parse_debezium_version(std::string text) {
-  std::ranges::replace(text, '.', ',');
-  const auto parts = split_list(text);
-  if (parts.empty()) return std::nullopt;
-  DebeziumVersion version{0, 99, 99};
-  for (std::size_t i = 0; i < std::min(parts.size(), version.size()); ++i) {
-    const auto number = parse_number<int>(parts[i]);
-    if (!number) return std::nullopt;
-    version[i] = *number;
-  }
-  return version;
-}
-
-/// The setting from which Debezium 3 is inferred; null if there is none, or the version is given.
-const char* debezium_3_setting(const Properties& config) {
-  if (!setting_in(config, version_setting).empty()) return nullptr;
-  for (const auto& [name, since] : later_settings) {
-    if (config.contains(name)) return name;
-  }
-  return nullptr;
-}
-
-DebeziumVersion debezium_version(const Properties& config) {
-  if (debezium_3_setting(config) != nullptr) return {3, 6, 1};
-  return parse_debezium_version(setting_in(config, version_setting))
-      .value_or(DebeziumVersion{2, 7, 0});
-}
-
-bool is_too_new(std::string_view name, const Properties& config) {
-  return std::ranges::any_of(later_settings, [&](const auto& each) {
-    return each.first == name && debezium_version(config) < each.second;
-  });
 }
 
 std::optional<std::vector<std::pair<Regex, std::string>>> parse_identities(
@@ -100,7 +57,7 @@ ConfigDefinition build_postgres_cdc_definition() {
   std::vector<ConfigKey> keys{
       required_key("database.dbname", Type::string).non_empty(),
       key("database.port", Type::int32, "5432"),
-      key(version_setting, Type::string, ""),
+      key(connector_version_setting, Type::string, ""),
       choice_key("plugin.name", {"decoderbufs", "pgoutput"}, {}),
       key("slot.name", Type::string, "debezium"),
       key("slot.drop.on.stop", Type::boolean, "false"),
@@ -154,7 +111,7 @@ ConfigDefinition postgres_cdc_definition() { return built_once<build_postgres_cd
 
 PostgresCdcSettings PostgresCdcSettings::of(const Properties& config, const ParsedConfig& parsed) {
   const auto has = [&](const char* name, std::string_view value) {
-    return lower_case(parsed.text(name)) == value && !is_too_new(name, config);
+    return lower_case(parsed.text(name)) == value && why_not_in_version(config, name).empty();
   };
   return {
       .database = parsed.text("database.dbname"),
@@ -198,11 +155,6 @@ void add_postgres_problems(const Properties& config, std::vector<ConfigProblem>&
   if (!parse_identities(value("replica.identity.autoset.values")))
     refuse("replica.identity.autoset.values", "It has an invalid format",
            "schema.table:FULL (or DEFAULT, NOTHING, INDEX name), with commas between");
-  const auto version = parse_debezium_version(value(version_setting));
-  if (!version && !value(version_setting).empty())
-    refuse(version_setting, "It is not a single version", "a Debezium version such as 3.2.0.Final");
-  if (version >= DebeziumVersion{3, 6, 0} && lower_case(value("snapshot.mode")) == "never")
-    refuse("snapshot.mode", "This version of Debezium has no mode never", "no_data");
 }
 
 void add_postgres_idle_settings(const Properties& config, std::vector<IdleSetting>& idle) {
@@ -219,7 +171,6 @@ void add_postgres_idle_settings(const Properties& config, std::vector<IdleSettin
   for (const auto& [name, reason] : idle_postgres_keys) add(name, reason);
   for (const auto& [name, value] : config) {
     if (is_binlog_setting(name)) add(name, "the PostgreSQL connector has no such setting");
-    if (is_too_new(name, config)) add(name, "it is newer than connector.plugin.version");
   }
 }
 
@@ -231,10 +182,6 @@ Properties postgres_cdc_notices(const Properties& config) {
         "{} is simulated as pgoutput for all tables; a stock PostgreSQL server does not have this "
         "plugin",
         plugin.empty() ? "decoderbufs, the default plugin.name," : plugin);
-  if (const char* name = debezium_3_setting(config))
-    notices[name] = format(
-        "{} needs Debezium 3, so the connector runs as 3.6; set {} to choose another version", name,
-        version_setting);
   std::string query = lower_case(setting_in(config, "heartbeat.action.query"));
   std::erase(query, ' ');
   if (query.find("pg_logical_emit_message(false") != std::string::npos)

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "models/connect/data/debezium_version.h"
 #include "models/connect/jdbc/jdbc_validation.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
@@ -39,6 +40,7 @@ ConfigDefinition cdc_sink_definition() {
       key("flush.max.retries", int32, "0"),
       key("connection.restart.on.errors", boolean, "false"),
       key("table.naming.strategy", string, ""),
+      key(connector_version_setting, string, ""),
       key("batch.size", int32, "500")};
   for (const char* name : {"field.include.list", "field.exclude.list", "column.naming.strategy"})
     keys.push_back(key(name, string, "").only({""}));

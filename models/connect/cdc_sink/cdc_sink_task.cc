@@ -5,6 +5,7 @@
 
 #include "models/connect/cdc_sink/cdc_sink_settings.h"
 #include "models/connect/cdc_sink/sink_columns.h"
+#include "models/connect/data/debezium_version.h"
 #include "models/connect/defects.h"
 #include "models/connect/jdbc/jdbc_descriptions.h"
 #include "models/connect/jdbc/jdbc_facts.h"
@@ -120,10 +121,15 @@ Status CdcSinkTask::start(const Properties& written) {
 
 Result<CdcSinkTask::Change> CdcSinkTask::change_of(const SinkRecord& record) const {
   Change change{cdc_sink_table(properties_, record.topic), {}};
-  if (record.value_schema == nullptr && record.value.is_null()) return change;  // a tombstone
-  if (record.value_schema == nullptr || record.value_schema->type != SchemaType::structure)
+  const bool is_tombstone = record.value_schema == nullptr && record.value.is_null();
+  // A tombstone has no source from which to name the table.
+  if (is_tombstone && (!deletes_on_tombstone(properties_) ||
+                       config_.text("table.name.format").find("${source.") != std::string::npos))
+    return change;
+  if (!is_tombstone &&
+      (record.value_schema == nullptr || record.value_schema->type != SchemaType::structure))
     return connect_error("The value of a record must be a struct with a schema");
-  const std::string& kind = record.value_schema->name;
+  const auto kind = is_tombstone ? std::string_view() : record.value_schema->name;
   if (kind.ends_with("SchemaChangeValue")) {
     return data_error(
         "Schema change records are not supported by JDBC connector. Adjust `topics` or "

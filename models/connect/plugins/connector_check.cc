@@ -1,10 +1,13 @@
 // What a worker and its tasks would say to a connector, before anything runs.
+#include "models/connect/plugins/connector_check.h"
+
 #include <algorithm>
 #include <set>
 
 #include "models/client/config.h"
 #include "models/connect/cdc/cdc_settings.h"
 #include "models/connect/data/converter.h"
+#include "models/connect/data/debezium_version.h"
 #include "models/connect/facts.h"
 #include "models/connect/generic_sink/generic_sink.h"
 #include "models/connect/plugins/connector_text.h"
@@ -138,8 +141,14 @@ void check_client_names(ConnectorType type, const Properties& config, Remarks& r
 std::vector<ConnectorProblem> check_connector(std::string_view text, const Resolver& resolve,
                                               std::string_view worker_group,
                                               std::string_view name) {
-  const ConnectorText connector = read_connector_text(text, name);
-  const Properties& config = connector.request.config;
+  return check_connector_on({}, read_connector_text(text, name), resolve, worker_group);
+}
+
+std::vector<ConnectorProblem> check_connector_on(const Properties& worker,
+                                                 const ConnectorText& connector,
+                                                 const Resolver& resolve,
+                                                 std::string_view worker_group) {
+  const Properties config = with_workers_debezium(connector.request.config, worker);
   Remarks remarks(connector);
   if (config.size() <= 1 && !remarks.all.empty()) return remarks.all;  // nothing to look at
   const auto class_name = config.find("connector.class");
@@ -175,7 +184,12 @@ std::vector<ConnectorProblem> check_connector(std::string_view text, const Resol
   }
   const ConnectorClass known = class_of(plugin.value());
   Translation translation = translated(plugin.value(), config);
-  report_renamed(translation, plugin.value(), remarks);
+  if (translation.version != format("Debezium {}", debezium_version(config)[0]))
+    report_renamed(translation, plugin.value(), remarks);
+  if (const auto key = debezium_3_setting(config); !key.empty())
+    remarks.warn(key, format("{} needs Debezium 3, so the connector runs as 3.6; set `debezium` in "
+                             "[connect] to choose another version",
+                             key));
   if (is_postgres_cdc(config)) {
     for (const auto& [key, notice] : postgres_cdc_notices(config)) remarks.warn(key, notice);
   }

@@ -8,6 +8,7 @@
 #include "models/client/config.h"
 #include "models/client/config_table.h"
 #include "models/connect/data/converter.h"
+#include "models/connect/data/debezium_version.h"
 #include "models/connect/plugins/plugin_registry.h"
 #include "models/connect/plugins/unmodelled.h"
 #include "models/connect/plugins/unsimulated_settings.h"
@@ -192,6 +193,10 @@ std::vector<ConfigProblem> validate_connector(const ConnectorPlugin& plugin,
     for (ConfigProblem& problem : known.problems(config)) problems.push_back(std::move(problem));
   }
   for (ConfigProblem& problem : transform_problems(config)) problems.push_back(std::move(problem));
+  for (ConfigProblem& problem : version_problems(config)) {
+    if (std::ranges::count(problems, problem.key, &ConfigProblem::key) == 0)
+      problems.push_back(std::move(problem));
+  }
   check_clients(plugin.type, config, problems);
   check_converters(config, problems);
   if (plugin.type == ConnectorType::source) {
@@ -275,6 +280,10 @@ std::vector<IdleSetting> idle_settings(const ConnectorPlugin& plugin, const Prop
   for (const auto& name : unsimulated_settings(config)) {
     std::erase_if(idle, [&name](const IdleSetting& each) { return each.key == name; });
     name_if_given(name, "it is not simulated");
+  }
+  for (const auto& [name, value] : config) {
+    if (const auto why = why_not_in_version(config, name); !why.empty())
+      name_if_given(name, "it " + why);
   }
   for (IdleSetting& each : idle) {
     each.key = key_as_written(translation, each.key);

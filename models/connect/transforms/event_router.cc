@@ -48,6 +48,7 @@ struct EventRouter {
     if (operation == "u" && config.text("table.op.invalid.behavior") == "fatal")
       return connect_error(format("Unexpected update message received {}, fail.",
                                   to_text(record.key.schema, record.key.value)));
+    if (operation == "t") return data_error("A truncate event has no row to route");
     record.is_dropped = operation != "c" && operation != "r";
     if (record.is_dropped) return {};
     if (const auto* time = envelope->find("ts_ms")->integer()) record.timestamp = *time;

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "models/connect/data/debezium_version.h"
 #include "models/connect/transforms/adjusted_names.h"
 #include "models/connect/transforms/routers.h"
 #include "models/connect/transforms/structures.h"
@@ -14,6 +15,8 @@ struct LogicalTableRouter {
   ParsedConfig config;
   Regex topics;
   Regex identifiers;
+  bool keeps_nulls =
+      parse_debezium_version(config.text("plugin.version")) >= DebeziumVersion{3, 6, 0};
 
   Status operator()(ConnectRecord& record) const {
     if (!topics.matches(record.topic)) return {};
@@ -56,10 +59,11 @@ struct LogicalTableRouter {
     return replace(record.key, make_struct(std::move(shell), std::move(fields)));
   }
 
-  static SchemaAndValue renamed_row(const SchemaAndValue& row, std::string name) {
+  SchemaAndValue renamed_row(const SchemaAndValue& row, std::string name) const {
     const auto schema = std::make_shared<Schema>(*row.schema);
     schema->name = std::move(name);
     if (row.value.structure() == nullptr) return {schema, row.value};
+    if (keeps_nulls) return {schema, Struct{schema, row.value.structure()->values}};
     Struct copy{schema, {}};
     for (FieldValue& field : fields_of(*row.value.structure()))
       copy.values.push_back(std::move(field.data.value));

@@ -82,8 +82,8 @@ struct NewRecordState {
           {header.name, value->value.is_null() ? std::nullopt : std::optional(value_text(*value))});
     }
     if (auto routed = route(record, *row); !routed) return routed;
-    if (is_deletion && deletes.event == Event::make_null) {
-      record.value = {row->schema, {}};
+    if (is_deletion && deletes.event != Event::rewrite) {
+      record.value = {deletes.event == Event::make_null ? row->schema : nullptr, {}};
       return {};
     }
     std::vector<FieldValue> all = fields_of(*row);
@@ -127,9 +127,10 @@ struct NewRecordState {
 
 DeleteHandling DeleteHandling::of(const ParsedConfig& config) {
   if (const auto mode = config.maybe("delete.tombstone.handling.mode")) {
-    return {*mode == "drop"        ? Event::drop
-            : *mode == "tombstone" ? Event::make_null
-                                   : Event::rewrite,
+    return {*mode == "drop"                  ? Event::drop
+            : *mode == "tombstone"           ? Event::make_null
+            : *mode == "delete-to-tombstone" ? Event::make_tombstone
+                                             : Event::rewrite,
             *mode == "rewrite-with-tombstone"};
   }
   const std::string& older = config.text("delete.handling.mode");
@@ -144,8 +145,7 @@ TransformationClass new_record_state() {
           false,
           ConfigDefinition({key("delete.tombstone.handling.mode", ConfigType::string, std::nullopt)
                                 .any_case_of({"drop", "tombstone", "rewrite",
-                                              "rewrite-with-tombstone", "delete-to-tombstone"})
-                                .only({"drop", "tombstone", "rewrite", "rewrite-with-tombstone"}),
+                                              "rewrite-with-tombstone", "delete-to-tombstone"}),
                             key("delete.handling.mode", ConfigType::string, "drop")
                                 .any_case_of({"drop", "rewrite", "none"}),
                             key("drop.tombstones", ConfigType::boolean, "true"),

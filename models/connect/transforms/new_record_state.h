@@ -1,5 +1,5 @@
 // Debezium's ExtractNewRecordState: a change event's row in the place of its envelope. Source: C-SMT-4,
-// 7; Debezium 2.7.0.
+// 7, 8.
 #pragma once
 
 #include "models/connect/transforms/transformation.h"
@@ -13,7 +13,7 @@ TransformationClass new_record_state();
 
 /// What it makes of a deletion.
 struct DeleteHandling {
-  enum class Event : std::uint8_t { drop, make_null, rewrite };
+  enum class Event : std::uint8_t { drop, make_null, rewrite, make_tombstone };
   Event event = Event::drop;
   bool keeps_tombstone = false;
 

@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "models/connect/data/debezium_version.h"
 #include "models/connect/data/limits.h"
 #include "models/connect/transforms/event_router.h"
 #include "models/connect/transforms/field_transforms.h"
@@ -45,6 +46,8 @@ std::vector<KnownClass> build_known_classes() {
       ConfigDefinition settings({key("predicate", ConfigType::string, std::nullopt),
                                  key("negate", ConfigType::boolean, "false")});
       settings.add(each.settings);
+      if (each.package.starts_with("io.debezium."))
+        settings.add(ConfigDefinition({key("plugin.version", ConfigType::string, "")}));
       const auto name = each.package + each.name;
       if (each.has_sides) {
         known.push_back({name + "$Key", name + "$Key", settings, each, Side::key});
@@ -69,10 +72,9 @@ const std::vector<KnownClass>& known_classes() { return built_once<build_known_c
 class Member {
  public:
   Member(const Properties& connector, const std::string& list, const std::string& alias)
-      : prefix_(format("{}.{}.", list, alias)), is_predicate_(list == "predicates") {
-    for (const auto& [name, value] : connector) {
-      if (name.starts_with(prefix_)) own_[name.substr(prefix_.size())] = value;
-    }
+      : prefix_(format("{}.{}.", list, alias)),
+        is_predicate_(list == "predicates"),
+        own_(transform_settings_of(connector, prefix_)) {
     type_ = trimmed_value(setting_in(own_, "type"));
     for (const KnownClass& each : known_classes()) {
       if (each.name == type_ || each.alias == type_) known_ = &each;

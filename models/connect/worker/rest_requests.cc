@@ -3,6 +3,7 @@
 #include <utility>
 #include <vector>
 
+#include "models/connect/data/debezium_version.h"
 #include "models/connect/data/json.h"
 #include "models/connect/facts.h"
 #include "models/connect/plugins/connector_request.h"
@@ -171,7 +172,9 @@ HttpResponse RestRequests::write_config(const std::string& name, const Propertie
   }
   const auto plugin = plugin_of(config);
   if (!plugin.ok()) return error_response(plugin.error());
-  auto problems = validate_connector(plugin.value(), config, environment_.config.group_id);
+  auto problems = validate_connector(plugin.value(),
+                                     with_workers_debezium(config, environment_.config.properties),
+                                     environment_.config.group_id);
   if (auto unmet = unmet_exactly_once(config, environment_.config.is_exactly_once))
     problems.push_back(std::move(*unmet));
   if (const auto refusal = refusal_of(plugin.value(), problems)) return error_response(*refusal);

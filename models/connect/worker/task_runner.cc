@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "models/connect/data/debezium_version.h"
 #include "models/connect/facts.h"
 #include "models/connect/plugins/plugin_registry.h"
 #include "models/connect/probes.h"
@@ -61,7 +62,8 @@ void TaskRunner::run(TaskInstance& instance) {
 Status TaskRunner::run_code(TaskInstance& instance, const Properties& connector) {
   const auto plugin = plugin_of(connector);
   if (!plugin.ok()) return plugin.error();
-  const TaskClients clients{environment_.config, environment_.bootstrap, instance.id, connector};
+  const auto versioned = with_workers_debezium(connector, environment_.config.properties);
+  const TaskClients clients{environment_.config, environment_.bootstrap, instance.id, versioned};
   return plugin->type == ConnectorType::source ? run_source(instance, plugin.value(), clients)
                                                : run_sink(instance, plugin.value(), clients);
 }
@@ -106,7 +108,7 @@ Status TaskRunner::run_source(TaskInstance& instance, const ConnectorPlugin& plu
       WorkerSourceTask::Settings{
           .id = instance.id,
           .plugin = plugin,
-          .config = instance.config,
+          .config = with_workers_debezium(instance.config, worker.properties),
           .producer = exactly_once ? clients.transactional_producer() : clients.producer(),
           .topic_creation = std::move(topic_creation).value(),
           .resolve = environment_.resolve,
@@ -133,19 +135,20 @@ Status TaskRunner::run_sink(TaskInstance& instance, const ConnectorPlugin& plugi
   if (!transforms.ok()) return transforms.error();
   const auto task = std::make_unique<WorkerSinkTask>(
       environment_.node,
-      WorkerSinkTask::Settings{.id = instance.id,
-                               .plugin = plugin,
-                               .config = instance.config,
-                               .topics = split_list(setting_in(instance.config, "topics")),
-                               .consumer = clients.consumer(),
-                               .resolve = environment_.resolve,
-                               .driver = environment_.driver,
-                               .offset_flush_interval = environment_.config.offset_flush_interval,
-                               .key_converter = std::move(converters->key),
-                               .value_converter = std::move(converters->value),
-                               .transforms = std::move(transforms).value(),
-                               .dead_letter_admin = clients.admin(),
-                               .dead_letter_producer = clients.dead_letter_producer()},
+      WorkerSinkTask::Settings{
+          .id = instance.id,
+          .plugin = plugin,
+          .config = with_workers_debezium(instance.config, environment_.config.properties),
+          .topics = split_list(setting_in(instance.config, "topics")),
+          .consumer = clients.consumer(),
+          .resolve = environment_.resolve,
+          .driver = environment_.driver,
+          .offset_flush_interval = environment_.config.offset_flush_interval,
+          .key_converter = std::move(converters->key),
+          .value_converter = std::move(converters->value),
+          .transforms = std::move(transforms).value(),
+          .dead_letter_admin = clients.admin(),
+          .dead_letter_producer = clients.dead_letter_producer()},
       control_of(instance, ConnectorType::sink));
   return task->run();
 }

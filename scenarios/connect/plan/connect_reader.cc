@@ -5,9 +5,11 @@
 #include <string_view>
 
 #include "harness/scenario/real_servers.h"
+#include "models/connect/data/debezium_version.h"
 #include "models/connect/generic_sink/sink_delivery.h"
 #include "models/connect/jdbc/jdbc_login.h"
 #include "models/connect/jdbc/jdbc_settings.h"
+#include "models/connect/plugins/connector_check.h"
 #include "models/connect/plugins/connector_request.h"
 #include "models/connect/plugins/connector_validation.h"
 #include "models/connect/plugins/plugin_registry.h"
@@ -15,6 +17,7 @@
 #include "models/connect/worker/worker_config.h"
 #include "scenarios/common/limits.h"
 #include "scenarios/common/settings_text.h"
+#include "scenarios/connect/plan/workers_debezium.h"
 #include "scenarios/kafka/plan/bootstrap_servers.h"
 #include "scenarios/kafka/plan/transaction_needs.h"
 #include "sim/base/format.h"
@@ -63,7 +66,9 @@ void judge(const PlacedConnector& connector, const std::string& usual_name, cons
     problems.leave_out(format("the target of sink {}: {}", connector.name,
                               connect::delivery_of(connector.config).text()));
   const auto& text = connector.text;
-  for (auto problem : connect::check_connector(text.text, resolve, "connect-cluster", usual_name)) {
+  for (auto problem : connect::check_connector_on(
+           plan.worker_settings, connect::read_connector_text(text.text, usual_name), resolve,
+           "connect-cluster")) {
     const auto offset = problem.line > 0 ? text.offset_of(problem.line, problem.column) : 0;
     problem.line = 0;  // it is told where the file has it
     // Connect lists what it has in the words of Java; what is expected says the same.
@@ -88,6 +93,15 @@ void note_created_topics(const std::map<std::string, std::string>& settings, Kaf
     plan.durability.min_insync_replicas = std::min(plan.durability.min_insync_replicas, *in_sync);
     plan.most_min_insync = std::max(plan.most_min_insync, *in_sync);
   }
+}
+
+std::string read_debezium(const Value& document, TableReader& table, bool is_real) {
+  if (const auto stated = table.text("debezium");
+      !stated.empty() && !connect::parse_debezium_version(stated)) {
+    table.fail_expected("debezium", "a version such as \"3.3\"");
+    return {};
+  }
+  return is_real && !table.has("plugins") ? connect::newest_debezium : workers_debezium(document);
 }
 
 }  // namespace
@@ -116,6 +130,12 @@ void read_connect(TableReader& root, KafkaPlan& plan) {
   note_created_topics(plan.worker_settings, plan);
   if (parsed.find("bootstrap.servers") != nullptr)  // the last line counts
     plan.cluster.connect_properties += "\nbootstrap.servers=" + addresses_text(servers) + "\n";
+  if (const auto version = read_debezium(root.table_value(), *table, is_real); !version.empty()) {
+    plan.worker_settings[connect::worker_debezium_setting] = version;
+    if (!is_real)
+      plan.cluster.connect_properties +=
+          format("\n{}={}\n", connect::worker_debezium_setting, version);
+  }
   plan.cluster.has_schema_registry = names_avro(properties.text);
   if (table->boolean("standalone", false)) {
     plan.cluster.standalone_connectors.emplace();

@@ -1,5 +1,6 @@
 #include "scenarios/connect/plan/connector_settings.h"
 
+#include "models/connect/data/debezium_version.h"
 #include "models/connect/generic_sink/sink_delivery.h"
 #include "models/connect/jdbc/jdbc_url.h"
 #include "models/connect/plugins/plugin_registry.h"
@@ -73,20 +74,24 @@ std::vector<TypedSetting> url_parameters(const connect::JdbcUrl& url) {
 std::vector<ComponentSettings> connector_settings(const connect::Properties& config,
                                                   const SettingPlace& place) {
   std::vector<TypedSetting> own;
-  const auto add = [&own](const connect::ConfigDefinition& definition, const std::string& prefix) {
-    for (const auto& key : definition.keys()) own.push_back(typed_key(key, prefix));
+  const auto add = [&](const connect::ConfigDefinition& definition, const std::string& prefix) {
+    for (const auto& key : definition.keys()) {
+      auto setting = typed_key(key, prefix);
+      const auto is_lacking = [&](const std::string& value) {
+        return !connect::why_not_in_version(config, setting.name, value).empty();
+      };
+      std::erase_if(setting.choices, is_lacking);
+      if (!is_lacking("")) own.push_back(std::move(setting));
+    }
   };
   const auto& type = connect::nearest_class(config);
   if (type.description.role == connect::ConnectorDescription::Role::external_sink)
     own = generic_sink_settings(config);
   add(type.settings, "");
   add(connect::common_definition(type.plugin.type), "");
-  for (const auto& alias : list_value(connect::setting_in(config, "transforms"))) {
-    const auto prefix = format("transforms.{}.", alias);
-    // The other transformations only do what the user has spelt out.
-    if (connect::setting_in(config, prefix + "type").ends_with("ExtractNewRecordState"))
-      add(connect::new_record_state().settings, prefix);
-  }
+  // The other transformations only do what the user has spelt out.
+  for (const auto& prefix : connect::unwrap_prefixes(config))
+    add(connect::new_record_state().settings, prefix);
   for (const auto* name : {"key.converter.schemas.enable", "value.converter.schemas.enable"}) {
     if (config.contains(name)) own.push_back(choice_setting(name, "true", {"true", "false"}));
   }

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "models/connect/data/debezium_version.h"
 #include "models/connect/transforms/new_record_state.h"
 #include "scenarios/common/database_users.h"
 #include "scenarios/connect/plan/connect_reader.h"
@@ -66,10 +67,7 @@ struct Unwrapping {
         obstacle = format("{} has the transformation {}", connector.name, alias);
         continue;
       }
-      connect::Properties own;
-      for (const auto& [key, value] : connector.config) {
-        if (key.starts_with(prefix)) own[key.substr(prefix.size())] = value;
-      }
+      const auto own = connect::transform_settings_of(connector.config, prefix);
       const auto parsed = connect::new_record_state().settings.parse(own);
       if (parsed && !deletes) deletes = connect::DeleteHandling::of(*parsed);
     }
@@ -108,11 +106,14 @@ std::string complete(Mirror& mirror, const PlacedConnector& source, const Placed
   shape(mirror.columns, source,
         settings.topic_of(mirror.from.substr(0, dot), mirror.from.substr(dot + 1)));
   shape(mirror.columns, sink, mirror.topic);
+  const bool takes_tombstones = !sink.is_cdc_sink() || connect::deletes_on_tombstone(sink.config);
   mirror.carries_deletes =
       has("delete.enabled", "true") &&
       (!unwrapping.deletes ||
        unwrapping.deletes->event == connect::DeleteHandling::Event::make_null ||
-       (unwrapping.deletes->keeps_tombstone && settings.has_tombstones && !sink.is_cdc_sink()));
+       (takes_tombstones &&
+        (unwrapping.deletes->event == connect::DeleteHandling::Event::make_tombstone ||
+         (unwrapping.deletes->keeps_tombstone && settings.has_tombstones))));
   return {};
 }
 
