@@ -9,6 +9,8 @@ add_library(logquake_init
   cluster.cc
   command_clients.cc
   command_lines.cc
+  connector_doubts.cc
+  connector_environments.cc
   connector_search.cc
   connectors.cc
   database.cc

@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "models/connect/cdc/cdc_definition.h"
 #include "models/connect/cdc/cdc_settings.h"
 #include "models/connect/generic_sink/generic_sink.h"
 #include "models/connect/jdbc/jdbc_url.h"
@@ -13,6 +14,8 @@
 #include "scenarios/config/patterns.h"
 #include "scenarios/config/postgres_image.h"
 #include "scenarios/config/variables.h"
+#include "scenarios/init/connector_doubts.h"
+#include "scenarios/init/connector_environments.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
@@ -30,7 +33,17 @@ void parse_connector(FoundConnector& connector, const Draft& draft) {
 
 /// Debezium's settings must parse before its database can be set up.
 void make_readable(FoundConnector& connector, const Draft& draft) {
-  while (connector.parsed.is_log_based()) {
+  if (!connector.parsed.is_log_based()) return;
+  const auto& config = connector.parsed.config;
+  for (const auto& problem : connect::cdc_definition_for(config).validate(config)) {
+    if (problem.is_limit &&
+        assume_safest(problem.key,
+                      format("{}: {}={} is not simulated", connector.place_of(problem.key),
+                             problem.key, connector.parsed.value(problem.key)),
+                      connector.table))
+      parse_connector(connector, draft);
+  }
+  while (true) {
     const auto settings = connect::CdcSettings::of(connector.parsed.config);
     if (settings || !draft.repair(connector.table, settings.error().message)) return;
     parse_connector(connector, draft);
@@ -60,12 +73,17 @@ bool fill_from_env_files(const Project& project, const config::Setting& setting,
 }
 
 /// Templates have ${DB_HOST} or <your host> where a deployment puts the value.
-void fill_placeholders(const Project& project, const config::Settings& settings,
-                       const std::string& database, DraftTable& table) {
+void fill_placeholders(const Project& project, const std::string& database, std::size_t number,
+                       FoundConnector& connector) {
+  const auto& settings = connector.written;
+  auto& table = connector.table;
+  // With the default name, two connectors would be blamed for sharing it.
+  const auto own_name = format("debezium_{}", number);
   const bool is_sink = has_match(settings.value("connector.class"), "Sink");
   const bool is_postgres = has_match(settings.value("connector.class"), "Postgres");
   const std::pair<std::string_view, std::string_view> stand_ins[] = {
       {"hostname$", is_postgres ? "postgres" : "mysql"},
+      {R"(^(slot|publication)\.name$)", own_name},
       {"dbname$", database},
       {R"(topic\.replacement$)", "events"},
       {R"(server\.id$)", "5400"},
@@ -84,7 +102,10 @@ void fill_placeholders(const Project& project, const config::Settings& settings,
                    R"(\$\{(file|env|secrets|configmaps|directory):|\{\{|(?<!\?)<[\w -]+>)"))
       continue;
     if (has_match(setting.name, R"(^(database|connection)\.(user(name)?|password)$)")) continue;
-    if (fill_from_env_files(project, setting, table)) continue;
+    const auto why =
+        format("{}: {} is a placeholder", connector.place_of(setting.name), setting.name);
+    if (assume_safest(setting.name, why, table) || fill_from_env_files(project, setting, table))
+      continue;
     const auto stand_in = std::ranges::find_if(
         stand_ins, [&](const auto& each) { return has_match(setting.name, each.first); });
     const auto other_database = config::captured(setting.value, R"(^(jdbc:(?!mysql|mariadb)\w+:))");
@@ -96,31 +117,6 @@ void fill_placeholders(const Project& project, const config::Settings& settings,
                         (has_match(table.parts.front(), "\n") ? "the chart" : table.parts.front()) +
                             " has a placeholder there");
   }
-}
-
-/// "3.2", from the worker's image or the command that installs the plugin; empty if unknown.
-std::string debezium_version_of(const Project& project) {
-  constexpr auto plugin = R"(debezium-connector-postgres(?:ql)?[-:/](\d\.\d+))";
-  if (const auto* deployment = project.running(config::Role::worker)) {
-    const auto image = with_role(deployment->file.services, config::Role::worker).front().image;
-    if (has_match(image, "^quay.io/debezium/connect(:latest)?$")) return "3.6";
-    if (auto tag = config::captured(image, R"(debezium/connect:(\d\.\d+))"); !tag.empty())
-      return tag;
-  }
-  const auto files = project.find("", plugin);
-  return files.empty() ? "" : config::captured(files.front()->text.text, plugin);
-}
-
-// PG-DBZ-3, PG-DBZ-23.
-void apply_debezium_version(const Project& project, const config::Settings& written,
-                            FoundConnector& connector, Draft& draft) {
-  const auto version = debezium_version_of(project);
-  if (version >= "3" && written.find("connector.plugin.version") == nullptr) {
-    connector.table.parts.push_back("connector.plugin.version=" + version);
-    parse_connector(connector, draft);
-  }
-  if (version < "2" && written.value("plugin.name").starts_with("wal2json"))
-    connector.override_with("plugin.name=pgoutput", "wal2json ended with Debezium 1", draft);
 }
 
 std::string slot_of(const PlacedConnector& source) {
@@ -208,6 +204,11 @@ bool uses_postgres(const PlacedConnector& connector) {
          connect::is_postgres_url(connector.value("connection.url"));
 }
 
+std::string FoundConnector::place_of(std::string_view name) const {
+  const auto* setting = written.find(written.find(name) == nullptr ? "connector.class" : name);
+  return format("{}:{}", file->name, setting == nullptr ? 1 : setting->at.place.line);
+}
+
 void FoundConnector::skip(const std::string& why, Draft& draft) const {
   draft.skipped(label + ": " + why, "connector " + parsed.name, list_value(parsed.value("topics")));
 }
@@ -242,10 +243,12 @@ std::vector<FoundConnector> find_connectors(const Project& project, Draft& draft
       FoundConnector connector{
           {"[[connector]]", {}, {}, "json", {file->part}},
           {},
-          format("connector {} in {}", settings.value("name", "without a name"), file->name)};
+          format("connector {} in {}", settings.value("name", "without a name"), file->name),
+          file,
+          settings};
       if (connectors.size() > 1)
         connector.table.keys = {{"name", toml_text(settings.value("name"))}};
-      fill_placeholders(project, settings, database, connector.table);
+      fill_placeholders(project, database, all.size() + 1, connector);
       parse_connector(connector, draft);
       if (connect::unmodelled_system(connector.parsed.config) &&
           has_match(settings.value("connector.class"), "JdbcSink"))
@@ -256,8 +259,8 @@ std::vector<FoundConnector> find_connectors(const Project& project, Draft& draft
         connector.skip(config::captured(other->message, "([^:]*? not modelled)"), draft);
         continue;
       }
-      if (connect::is_postgres_cdc(connector.parsed.config))
-        apply_debezium_version(project, settings, connector, draft);
+      if (settings.value("plugin.name").starts_with("wal2json"))  // PG-DBZ-3
+        connector.override_with("plugin.name=pgoutput", "wal2json ended with Debezium 1", draft);
       make_readable(connector, draft);
       if (has_match(settings.value("connector.class"), "JdbcSource") &&
           whole_number_value(settings.value("poll.interval.ms")) >= 60'000)
@@ -266,6 +269,7 @@ std::vector<FoundConnector> find_connectors(const Project& project, Draft& draft
       all.push_back(std::move(connector));
     }
   }
+  keep_one_environment(project, all, draft);
   // Of a source's variants, the one that a sink reads; examples in documents come last.
   const auto unordered = all;
   prefer(all, [&](const auto& each) { return feeds_a_sink(each.parsed, unordered, project); });

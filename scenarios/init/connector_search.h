@@ -14,7 +14,11 @@ struct FoundConnector {
   DraftTable table;
   PlacedConnector parsed;
   std::string label;  // "connector NAME in FILE"
+  const ProjectFile* file = nullptr;
+  config::Settings written{};
 
+  /// "FILE:LINE" of the setting, or else of the connector's class.
+  std::string place_of(std::string_view name) const;
   void override_with(const std::string& line, const std::string& why, const Draft& draft);
   void skip(const std::string& why, Draft& draft) const;
 };

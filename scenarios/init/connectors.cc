@@ -8,6 +8,7 @@
 #include "scenarios/config/mysql_image.h"
 #include "scenarios/config/patterns.h"
 #include "scenarios/connect/plan/pipeline.h"
+#include "scenarios/init/connector_doubts.h"
 #include "scenarios/init/connector_search.h"
 #include "scenarios/init/database.h"
 #include "scenarios/init/row_changes.h"
@@ -71,6 +72,7 @@ class PipelineDraft {
     for (const auto& host : order_) servers_.at(host)->finish();
     add_workers(project_, cluster, draft_);
     for (auto& connector : connectors_) assume_replicated_topics(connector.table, cluster, draft_);
+    add_debezium_version(project_, connectors_, draft_);
     for (auto& connector : connectors_) add_connector(connector);
     if (!cluster.creates_topics) add_topics();
     return add_workloads();
@@ -90,7 +92,12 @@ class PipelineDraft {
 
   DraftedServer& server_for(const FoundConnector& connector, const std::string& database,
                             bool runs_scripts = true) {
-    const auto& site = sites_.of(connector.parsed);
+    auto site = sites_.of(connector.parsed);
+    site.named_at = connector.place_of(connector.parsed.description().host_setting);
+    const auto host = config::captured(connector.parsed.login()->host_and_port, "^([^:]*)");
+    site.is_proven = site.service != nullptr &&
+                     (contains(site.service->hosts, host) ||
+                      has_match(host, R"(^(localhost|127\.0\.0\.1|host\.docker\.internal)$)"));
     const bool is_postgres = uses_postgres(connector.parsed);
     auto& server = servers_[site.host];
     if (server == nullptr) {
@@ -136,6 +143,7 @@ class PipelineDraft {
       if (named.database.empty()) named.database = default_database(connector);
       auto& server = server_for(connector, named.database);
       const bool is_any = named.table.empty() || named.table.ends_with('.');
+      if (source.value("table.exclude.list") == ".*") continue;  // it reads only logical messages
       if (!server.find_table(named.database, named.table, false))
         server.invent_table(named.database, is_any ? table_for_sinks(source, named) : named.table,
                             guessed_columns(connectors_, is_postgres));
@@ -263,7 +271,25 @@ class PipelineDraft {
     }
   }
 
+  /// A sink would fail on records that lack a transformation, or store the wrong ones.
+  std::string why_records_are_unknown(const FoundConnector& sink) const {
+    if (sink.parsed.is_source() || !is_fed(sink.parsed)) return {};
+    std::vector chain{&sink};
+    for (const auto& each : captured_) {
+      if (each.topic.empty() || sink.parsed.reads(each.topic)) chain.push_back(each.source);
+    }
+    for (const auto* each : chain) {
+      if (const auto stage = unknown_transformation(*each); !stage.empty())
+        return format("its records depend on {} ({}), which cannot be simulated", stage,
+                      each->place_of(stage + ".type"));
+    }
+    return {};
+  }
+
   void add_connector(FoundConnector& connector) {
+    note_untested_risks(connector, draft_);
+    if (const auto why = why_records_are_unknown(connector); !why.empty())
+      return connector.skip(why, draft_);
     connector.table.part = title_of_connector(connector.parsed);
     feed_by_application(connector);  // its source may have been refused
     // Their producers are added later, and a sink needs to have a topic.

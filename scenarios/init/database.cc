@@ -47,8 +47,8 @@ std::unique_ptr<database::Engine> empty_engine() {
 
 class DraftedMySql : public DraftedServer {
  public:
-  /// `compose` is the file that has the service `host`, or empty.
-  DraftedMySql(const Project& project, Draft& draft, const std::string& host,
+  /// `compose` is the file that has the site's service, or empty.
+  DraftedMySql(const Project& project, Draft& draft, const ServerSite& site,
                const std::string& database, std::string compose, bool runs_scripts);
 
   bool find_table(const std::string& database, const std::string& table,
@@ -76,6 +76,7 @@ class DraftedMySql : public DraftedServer {
 
   const Project& project_;
   Draft& draft_;
+  ServerSite site_;
   std::string database_;
   std::string compose_;
   DraftTable table_;
@@ -83,15 +84,19 @@ class DraftedMySql : public DraftedServer {
   bool needs_binlog_ = false;
 };
 
-DraftedMySql::DraftedMySql(const Project& project, Draft& draft, const std::string& host,
+DraftedMySql::DraftedMySql(const Project& project, Draft& draft, const ServerSite& site,
                            const std::string& database, std::string compose, bool runs_scripts)
     : project_(project),
       draft_(draft),
+      site_(site),
       database_(database),
       compose_(std::move(compose)),
-      table_{
-          "[[database]]", {}, {{"name", toml_text(database)}, {"server", toml_text(host)}}, "sql"},
+      table_{"[[database]]",
+             {},
+             {{"name", toml_text(database)}, {"server", toml_text(site.host)}},
+             "sql"},
       engine_(empty_engine()) {
+  const auto& host = site.host;
   table_.part = "server " + host;
   try_parts({});
   if (compose_.empty()) return;
@@ -198,11 +203,22 @@ void DraftedMySql::finish() {
     auto table = table_;
     auto parts = options.parts;
     const auto text = draft_.text_of(options);
-    if (needs_binlog_ && !(text && server_settings_of({.my_cnf = text->text}).binlog)) {
-      parts.insert(parts.end(), {"log_bin=binlog", "binlog_format=ROW", "sync_binlog=1"});
+    const bool lacks_binlog = !(text && server_settings_of({.my_cnf = text->text}).binlog);
+    if (needs_binlog_ && lacks_binlog) {
+      parts.insert(parts.end(), {"log_bin=binlog", "binlog_format=ROW"});
       table.guesses.emplace_back(
           "a binary log as in MySQL 8: Debezium needs one, and no file enables it");
     }
+    const auto last_value = [&text](std::string_view name) {
+      return config::captured(text ? text->text : "", format(R"((?ms).*^\s*{}\s*=\s*(\d+))",
+                                                             config::replaced(name, "_", "[-_]")));
+    };
+    // MySQL 8 syncs its log by default, and MariaDB does not.
+    if (needs_binlog_ && (lacks_binlog || !site_.is_proven) && last_value("sync_binlog") != "1")
+      assume_durable(site_, {"sync_binlog", "1", "0"}, "my_cnf", parts, table);
+    constexpr auto flush = "innodb_flush_log_at_trx_commit";
+    if (!site_.is_proven && has_match(last_value(flush), "[02]"))
+      assume_durable(site_, {flush, "1", last_value(flush)}, "my_cnf", parts, table);
     if (!parts.empty()) table.keys.emplace_back("my_cnf", toml_list(parts));
     const auto error = draft_.add(table);
     if (!error.empty())
@@ -216,11 +232,20 @@ void DraftedMySql::finish() {
 
 }  // namespace
 
+void assume_durable(const ServerSite& site, const DurabilitySetting& setting, std::string_view key,
+                    std::vector<std::string>& lines, DraftTable& table) {
+  lines.push_back(format("{}={}", setting.name, setting.safe));
+  table.alternatives.push_back({format("{}/{}", key, setting.name),
+                                {setting.unsafe},
+                                format("{}: {} of this server is not known; {} is assumed",
+                                       site.named_at, setting.name, setting.safe)});
+}
+
 std::unique_ptr<DraftedServer> draft_mysql(const Project& project, Draft& draft,
                                            const ServerSite& site, const std::string& database,
                                            bool runs_scripts) {
   return std::make_unique<DraftedMySql>(
-      project, draft, site.host, database,
+      project, draft, site, database,
       site.deployment == nullptr ? "" : site.deployment->parts.front(), runs_scripts);
 }
 

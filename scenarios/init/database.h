@@ -19,7 +19,19 @@ struct ServerSite {
   std::string host;
   const Deployment* deployment = nullptr;
   const config::ComposeService* service = nullptr;
+  bool is_proven = true;   // false: the server may have other settings than the project's files
+  std::string named_at{};  // "FILE:LINE" of its address
 };
+
+/// A setting of a server that is not proven, with the value that its files or a usual server have.
+struct DurabilitySetting {
+  std::string name;
+  std::string safe;
+  std::string unsafe;
+};
+/// Adds the safe value to `lines`, which become the table's `key`, and the other as an alternative.
+void assume_durable(const ServerSite& site, const DurabilitySetting& setting, std::string_view key,
+                    std::vector<std::string>& lines, DraftTable& table);
 
 /// A PostgreSQL `table` outside the schema public is "schema.table", and "schema." is any there.
 class DraftedServer {

@@ -363,6 +363,10 @@ class DraftedPostgres : public DraftedServer {
       table.guesses.emplace_back(
           "wal_level=logical: Debezium needs it, and the server's files do not set it");
     }
+    for (const auto* name : {"fsync", "synchronous_commit"}) {
+      if (!site_.is_proven && server && (*server)->engine().settings().text(name) == "off")
+        assume_durable(site_, {name, "on", "off"}, "postgresql_conf", conf, table);
+    }
     if (!conf.empty()) table.keys.emplace_back("postgresql_conf", toml_list(conf));
     return draft_.add(table);
   }
