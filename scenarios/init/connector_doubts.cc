@@ -40,7 +40,8 @@ std::map<std::string, std::string> mentioned_releases(const Project& project) {
   constexpr auto release =
       R"re((?im)^\s*#.*(*SKIP)(*F)|(?:debezium-connector-(?:postgres(?:ql)?|mysql|mariadb)(?:[-:/]|\s+version: *)|debezium/connect:|DEBEZIUM_VERSION *[=: ] *-?)["']?(\d\.\d+(?:\.\d+)?))re";
   std::map<std::string, std::string> places;
-  for (const auto* file : project.find(R"((?<!\.md|\.txt|\.adoc|\.log)$)", "(?i)debezium")) {
+  for (const auto* file :
+       project.find(R"((?<!\.md|\.txt|\.adoc|\.log|\.example)$)", "(?i)debezium")) {
     if (is_test_file(file->name)) continue;
     for (const auto& match : config::all_matches(file->text.text, release))
       places.try_emplace(

@@ -74,7 +74,7 @@ std::map<std::string, std::string> exemptions() {
        "/log.message.timestamp.difference.max.ms, /message.timestamp.difference.max.ms, "
        "/log.retention.hours, /log.retention.minutes, /log.roll.hours, /log.roll.jitter.hours, "
        "/expire_logs_days, cluster.zoo_cfg, /schema.history.internal.producer.acks=-1, "
-       "/zookeeper.extendedTypesEnabled, connect.debezium"},
+       "/zookeeper.extendedTypesEnabled, connect.debezium, /connector.plugin.version"},
       {"only for `serve`, real clients or handlers in C++",
        "action=leads-to, /offset.metadata.max.bytes, /exclude.internal.topics, "
        "/topic.tracking.allow.reset, /4lw.commands.whitelist, .handler"},

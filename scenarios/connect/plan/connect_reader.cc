@@ -96,12 +96,12 @@ void note_created_topics(const std::map<std::string, std::string>& settings, Kaf
 }
 
 std::string read_debezium(const Value& document, TableReader& table, bool is_real) {
-  if (const auto stated = table.text("debezium");
-      !stated.empty() && !connect::parse_debezium_version(stated)) {
+  const auto version = workers_debezium(document);
+  if (table.value("debezium") != nullptr && !connect::parse_debezium_version(version)) {
     table.fail_expected("debezium", "a version such as \"3.3\"");
     return {};
   }
-  return is_real && !table.has("plugins") ? connect::newest_debezium : workers_debezium(document);
+  return is_real && !table.has("plugins") ? connect::newest_debezium : version;
 }
 
 }  // namespace
