@@ -100,7 +100,8 @@ Result<std::optional<std::string>> JsonConverter::from_connect(const SchemaRef& 
     out += text;
     out += R"(,"payload":)";
   }
-  append_payload(out, schema.get(), value, settings_.decimal_numeric);
+  append_payload(out, schema.get(), value, settings_.decimal_numeric,
+                 settings_.replace_null_with_default);
   if (settings_.schemas_enable) out += '}';
   return std::optional<std::string>(std::move(out));
 }

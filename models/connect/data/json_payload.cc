@@ -8,21 +8,22 @@
 namespace logquake::connect {
 namespace {
 
-void append_fields(std::string& out, const Struct& structure, bool decimal_numeric) {
+void append_fields(std::string& out, const Struct& structure, bool decimal_numeric,
+                   bool fills_nulls) {
   out += '{';
   for (std::size_t i = 0; i < structure.values.size(); ++i) {
     const Field& field = structure.schema->fields[i];
     if (i > 0) out += ',';
     append_json_string(out, field.name);
     out += ':';
-    append_payload(out, field.schema.get(), structure.values[i], decimal_numeric);
+    append_payload(out, field.schema.get(), structure.values[i], decimal_numeric, fills_nulls);
   }
   out += '}';
 }
 
 /// C-CNV-5: an object where every key is text, else a list of pairs.
 void append_entries(std::string& out, const Schema* schema, const Entries& entries,
-                    bool decimal_numeric) {
+                    bool decimal_numeric, bool fills_nulls) {
   bool as_object = schema == nullptr || schema->key_schema->type == SchemaType::string;
   for (const auto& [key, element] : entries) as_object = as_object && key.text() != nullptr;
   const Schema* key_schema = schema == nullptr ? nullptr : schema->key_schema.get();
@@ -33,9 +34,9 @@ void append_entries(std::string& out, const Schema* schema, const Entries& entri
     if (!first) out += ',';
     first = false;
     if (!as_object) out += '[';
-    append_payload(out, key_schema, key, decimal_numeric);
+    append_payload(out, key_schema, key, decimal_numeric, fills_nulls);
     out += as_object ? ':' : ',';
-    append_payload(out, value_schema, element, decimal_numeric);
+    append_payload(out, value_schema, element, decimal_numeric, fills_nulls);
     if (!as_object) out += ']';
   }
   out += as_object ? '}' : ']';
@@ -232,11 +233,12 @@ class Reader {
 }  // namespace
 
 void append_payload(std::string& out, const Schema* schema, const Value& value,
-                    bool decimal_numeric) {
+                    bool decimal_numeric, bool fills_nulls) {
   if (value.is_null()) {
     // A null becomes the schema's default where it has one (the real converter's convertToJson).
-    if (schema != nullptr && schema->default_value && !schema->default_value->is_null()) {
-      append_payload(out, schema, *schema->default_value, decimal_numeric);
+    if (schema != nullptr && (fills_nulls || !schema->optional) && schema->default_value &&
+        !schema->default_value->is_null()) {
+      append_payload(out, schema, *schema->default_value, decimal_numeric, fills_nulls);
     } else {
       out += "null";
     }
@@ -258,17 +260,17 @@ void append_payload(std::string& out, const Schema* schema, const Value& value,
       out += '"' + to_base64(*bytes) + '"';
     }
   } else if (const auto* structure = value.structure()) {
-    append_fields(out, *structure, decimal_numeric);
+    append_fields(out, *structure, decimal_numeric, fills_nulls);
   } else if (const auto* list = value.list()) {
     out += '[';
     for (std::size_t i = 0; i < list->size(); ++i) {
       if (i > 0) out += ',';
       append_payload(out, schema == nullptr ? nullptr : schema->value_schema.get(), (*list)[i],
-                     decimal_numeric);
+                     decimal_numeric, fills_nulls);
     }
     out += ']';
   } else {
-    append_entries(out, schema, *value.entries(), decimal_numeric);
+    append_entries(out, schema, *value.entries(), decimal_numeric, fills_nulls);
   }
 }
 

@@ -12,7 +12,7 @@ namespace logquake::connect {
 /// Appends a value that fits its schema; without one (null) it goes by its own type. With
 /// `decimal_numeric` decimals are numbers, else base64.
 void append_payload(std::string& out, const Schema* schema, const Value& value,
-                    bool decimal_numeric);
+                    bool decimal_numeric, bool fills_nulls = true);
 
 /// The value that `json` is under the schema, or by itself without one. A null `json` is a missing
 /// member. Errors: data.
