@@ -82,9 +82,11 @@ void keep_one_environment(const Project& project, std::vector<FoundConnector>& c
   keep_first(
       clusters, [&project](const ProjectFile& file) { return clusters_of(file, project); },
       connectors, draft);
+  // In place of a development cluster, the scenario assumes production's.
+  const bool is_chosen = !clusters.empty() && !project.deployments.front().is_development;
   keep_first(
-      {stage_in(project.profile), clusters.empty() ? "" : stage_in(clusters.front()), "prod",
-       "staging", "dev", "local"},
+      {stage_in(project.profile), is_chosen ? stage_in(clusters.front()) : "", "prod", "staging",
+       "dev", "local"},
       [](const ProjectFile& file) {
         const auto stage = stage_in(file.name);
         return stage.empty() ? EnvironmentNames() : EnvironmentNames{stage};
