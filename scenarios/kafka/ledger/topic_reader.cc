@@ -226,8 +226,11 @@ void TopicReader::count_processed(const PartitionRecords& records, std::int64_t 
 
 void TopicReader::drop(const PartitionRecords& records, std::int64_t offset, const Outcome& why,
                        bool undoes) {
+  const auto position = progress_of(records).position;
   auto* mark = mark_at(records, offset);
   if (mark == nullptr) return;
+  // A sink filters its whole batch before it writes the first record, which may still fail.
+  if (offset > position) progress_of(records).position = position;
   if (undoes && is_transactional) {
     progress_of(records).uncommitted[topics_->node()].erase(offset);
   } else if (undoes && mark->times > 0) {
