@@ -94,6 +94,10 @@ void Doubts::settle(Settings& settings, const ImportSite& site, std::int64_t bro
   // Whether a producer can be idempotent depends on the others.
   std::ranges::stable_sort(open, {},
                            [](const Setting& each) { return each.name == "enable.idempotence"; });
+  const auto* idempotence = settings.find("enable.idempotence");
+  const bool is_idempotence_assumed =
+      idempotence != nullptr &&
+      (idempotence->certainty != Certainty::proven || idempotence->at.file.empty());
   for (const auto& setting : open) {
     auto values = candidates_of(setting, settings, site.table, brokers);
     const auto text = doubt_text(setting, values, site.problems);
@@ -108,8 +112,7 @@ void Doubts::settle(Settings& settings, const ImportSite& site, std::int64_t bro
     }
     add(text, format("{}/{}", site.path, setting.name), values);
     // An assumed enable.idempotence=true would make the producer refuse acks=1.
-    if ((setting.name == "acks" || setting.name == "retries") &&
-        open.back().name == "enable.idempotence")
+    if ((setting.name == "acks" || setting.name == "retries") && is_idempotence_assumed)
       add(text, site.path + "/enable.idempotence",
           std::vector<std::string>(values.size(), "false"));
   }

@@ -373,8 +373,9 @@ class ApplicationSearch {
       note_place(found_.handlers, client.source);
       client.has_guessed_name = client.group.empty();
       if (client.has_guessed_name) client.group = captured(key.name, R"(([^.]+)\.\w+$)");
-      if (client.has_guessed_name && channel.empty())
-        client.files.parts.emplace_back("auto.offset.reset=latest");
+      // An anonymous binding joins a new group at each start.
+      client.has_no_group = client.has_guessed_name && channel.empty();
+      if (client.has_no_group) client.files.parts.emplace_back("auto.offset.reset=latest");
       add_group(client);
     }
     // Settings alone count only where there is no code that would show their use.

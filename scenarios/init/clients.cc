@@ -215,7 +215,7 @@ class ClientDraft {
         "the group is assumed to have committed offsets, so this is not its first start";
     table.alternatives.push_back({"has_offsets",
                                   {"false"},
-                                  own != nullptr
+                                  own != nullptr && !own->at.file.empty()
                                       ? draft_.described({own->at.file, own->at.place, guess})
                                       : group.source + ": " + guess});
   }

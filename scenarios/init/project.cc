@@ -170,7 +170,7 @@ bool runs(const Deployment& deployment, Role role, std::string_view resource) {
 bool is_test_file(const std::string& name) {
   return has_match(
       name,
-      R"((?i)(^|/|\.)(_*tests?_*|mocks?|testdata|\w+tests|(?-i:\w+Test))/|_test\.(go|py)$|(^|/)test_[^/]*$|[.-](spec|test)\.\w+$)");
+      R"((?i)(^|/|\.)(_*tests?_*|mocks?|testdata|e2e|src/(it|integration)|test[-_]?utils?|(integration|load|performance)[-_]tests?|\w+tests|(?-i:\w+Test))/|_test\.(go|py)$|(^|/)test_[^/]*$|[.-](spec|test)\.\w+$)");
 }
 
 Project::Project(const std::string& folder, Draft& draft) {

@@ -116,6 +116,17 @@ DraftTable table_of_topic(const FoundTopic& topic, const DraftedCluster& cluster
   if (topic.is_development) table.keys.emplace_back("development", "true");
   if (topic.is_development ? !cluster.is_assumed : has_unreadable_replicas(topic.definition))
     table.keys.emplace_back("replicas", std::to_string(cluster.safe_replicas()));
+  // Code creates a topic only if it runs with that option, and only if nobody has created it before.
+  if (const auto replicas = parse_number<int>(topic.definition.replicas);
+      cluster.is_assumed && !topic.is_development && config::is_source_file(topic.file) &&
+      !has_unreadable_replicas(topic.definition) && replicas > 0 && replicas < 3) {
+    table.keys.emplace_back("replicas", "3");
+    table.alternatives.push_back({"replicas",
+                                  {topic.definition.replicas},
+                                  format("{}:{}: this code creates topics with replication factor "
+                                         "{}; they are assumed to exist already, with 3",
+                                         topic.file, topic.definition.at.place.line, *replicas)});
+  }
   if (topic.file.ends_with(".md"))
     table.guesses = {format("topic {}: as a command in {} creates it", name, topic.file)};
   else if (topic.is_development && (!cluster.is_assumed || !has_development_name(topic.file)))

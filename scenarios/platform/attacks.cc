@@ -278,7 +278,7 @@ void add_broker_attacks(const KafkaPlan& plan, bool is_assumed, std::vector<Atta
   attacks.back().is_only_first = true;
 }
 
-void add_consumer_attacks(const KafkaPlan& plan, std::vector<Attack>& attacks) {
+void add_consumer_attacks(const KafkaPlan& plan, bool is_assumed, std::vector<Attack>& attacks) {
   std::vector<TellingMoment> work;
   std::vector<TellingMoment> rebalance;
   for (const auto& group : plan.consume) {
@@ -288,6 +288,8 @@ void add_consumer_attacks(const KafkaPlan& plan, std::vector<Attack>& attacks) {
                               "client.offset-committed"})
       work.push_back({event, "consumer", {{"group", id}}});
     rebalance.push_back({"client.partitions-assigned", "consumer", {{"group", id}}});
+    if (is_assumed)
+      continue;  // the coordinator would still be out of the ISR during the next attack
     for (const auto* state : {"PreparingRebalance", "CompletingRebalance"})
       rebalance.push_back({"group.state-changed", "broker", {{"group", id}, {"to", state}}});
   }
@@ -313,7 +315,7 @@ void add_connect_attacks(const KafkaPlan& plan, std::vector<Attack>& attacks) {
 
 void add_attacks(const KafkaPlan& plan, bool is_cluster_assumed, FaultTargets& targets) {
   if (plan.cluster.brokers > 0) add_broker_attacks(plan, is_cluster_assumed, targets.attacks);
-  if (!plan.consume.empty()) add_consumer_attacks(plan, targets.attacks);
+  if (!plan.consume.empty()) add_consumer_attacks(plan, is_cluster_assumed, targets.attacks);
   if (plan.cluster.connect_workers > 0) add_connect_attacks(plan, targets.attacks);
   if (!plan.cluster.databases.empty()) targets.attacks.push_back({cut_database_power, 5});
 }
