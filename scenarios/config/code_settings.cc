@@ -236,10 +236,12 @@ class CodeSettingsReader {
     return std::move(candidates).result();
   }
 
-  static constexpr std::array deciding{"acks", "auto.offset.reset", "enable.auto.commit",
-                                       "processing.guarantee"};
+  static constexpr std::array deciding{"acks", "enable.idempotence", "auto.offset.reset",
+                                       "enable.auto.commit", "processing.guarantee"};
 
   bool is_deciding(const std::string& name, const ClientOptions& client) const {
+    if (name == "enable.idempotence" && client_default(name, role_, library_) != "false")
+      return false;
     return contains(deciding, name) && has_match(name, client.takes) &&
            !client_setting_named(plain_name(name), role_).empty();
   }

@@ -10,6 +10,7 @@
 #include "scenarios/config/service_roles.h"
 #include "scenarios/config/spring.h"
 #include "scenarios/config/strimzi.h"
+#include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 
 namespace logquake::scenario::config {
@@ -36,6 +37,24 @@ void merge_values(YamlNode& values, const YamlNode& later) {
   }
 }
 
+/// A Handlebars block, from `{{#if x}}` to `{{/if}}`, depends on values that the deployment supplies.
+void blank_template_blocks(PlacedText& text, Problems& problems) {
+  int depth = 0;
+  std::size_t start = 0;
+  for (const auto& mark : all_matches(text.text, R"((?m)^ *\{\{ *([#/])[^{}\n]*\}\} *\r?$)")) {
+    if (mark.groups[1] == "#") {
+      if (depth++ == 0) start = mark.begin;
+    } else if (depth > 0 && --depth == 0) {
+      const auto at = location_in(text, start);
+      at.leave_out(problems, format("{}:{}: this template block is not read", base_name(at.file),
+                                    at.place.line));
+      for (auto each = start; each < mark.begin + mark.groups[0].size(); ++each) {
+        if (text.text[each] != '\n') text.text[each] = ' ';
+      }
+    }
+  }
+}
+
 }  // namespace
 
 ConfigFile::ConfigFile(PlacedText written, Problems& problems, const Settings& variables)
@@ -47,6 +66,7 @@ ConfigFile::ConfigFile(PlacedText written, Problems& problems, const Settings& v
     format = Format::described;
     return;
   }
+  if (has_match(at.file, R"(\.ya?ml$)")) blank_template_blocks(text, problems);
   if (has_match(at.file, R"((^|/)templates/.*\.ya?ml$)") && has_match(text.text, R"(\{\{)")) {
     auto filled = with_helm_values(text, problems);
     needs_helm = !filled;

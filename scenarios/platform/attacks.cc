@@ -281,12 +281,16 @@ void add_broker_attacks(const KafkaPlan& plan, bool is_assumed, std::vector<Atta
 void add_consumer_attacks(const KafkaPlan& plan, bool is_assumed, std::vector<Attack>& attacks) {
   std::vector<TellingMoment> work;
   std::vector<TellingMoment> rebalance;
+  std::vector<TellingMoment> early_commits;
   for (const auto& group : plan.consume) {
     const auto& id = group.workload.config.at("group.id");
     const bool takes_time = group.workload.processing > Duration::zero();
     for (const auto* event : {takes_time ? "workload.record-processed" : "client.record-delivered",
                               "client.offset-committed"})
       work.push_back({event, "consumer", {{"group", id}}});
+    // Scenarios without has_offsets keep the faults that their seeds drew in earlier releases.
+    if (group.workload.commits_received && plan.operations.known_groups.contains(id))
+      early_commits.push_back(work.back());
     rebalance.push_back({"client.partitions-assigned", "consumer", {{"group", id}}});
     if (is_assumed)
       continue;  // the coordinator would still be out of the ISR during the next attack
@@ -295,6 +299,9 @@ void add_consumer_attacks(const KafkaPlan& plan, bool is_assumed, std::vector<At
   }
   attacks.push_back(kill_at(std::move(work)));
   attacks.push_back(kill_in_recovery("any consumer", std::move(rebalance)));
+  if (early_commits.empty()) return;
+  attacks.push_back(kill_at(std::move(early_commits)));
+  attacks.back().weight = 9;
 }
 
 void add_connect_attacks(const KafkaPlan& plan, std::vector<Attack>& attacks) {

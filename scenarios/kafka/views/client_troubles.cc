@@ -197,7 +197,12 @@ void ClientTroubles::note_failure(const kafka::client::RecordFailed& failed,
     cause = *std::move(fenced);
   } else {
     cause = why_unwritable(topic, event.at - 2min, event.at);  // the default delivery.timeout.ms
-    if (cause.allowed_by.empty()) cause = {{causes::client_error, error}, failed.message};
+    // A producer passes these on only when it may not retry any more.
+    const bool was_retriable = failed.error == ErrorCode::network_exception ||
+                               failed.error == ErrorCode::not_leader_or_follower;
+    if (cause.allowed_by.empty())
+      cause = {{causes::client_error, was_retriable ? error + ", with no retries left" : error},
+               failed.message};
   }
   cause.fact = event.id;
   auto& tally = failed_sends_[{topic, error, cause.allowed_by.text}];
