@@ -18,8 +18,8 @@ std::optional<Symptom> harm_only_in(const Sample& changed, const Sample& usual, 
     if (is_waiting(symptom) || !runs_with(usual, symptom).empty()) continue;
     const auto runs = runs_with(changed, symptom).size();
     const bool is_named = !symptom.cause.empty() && sets.front().ends_with(symptom.cause);
-    const bool is_new_loss =
-        is_worse(symptom.kind, "internal-loss") && runs_with_kind(usual, symptom.kind) == 0;
+    const bool is_new_loss = is_worse(symptom.kind, "internal-loss") &&
+                             (runs > 1 || runs_with_kind(usual, symptom.kind) == 0);
     if (is_named || is_new_loss || runs >= std::max<std::size_t>(2, usual.size() / 2))
       return symptom;
   }
