@@ -9,6 +9,7 @@
 #include "harness/document/json_fields.h"
 #include "harness/process/worker_pool.h"
 #include "harness/run/concrete.h"
+#include "harness/scenario/without_bans.h"
 #include "sim/base/format.h"
 #include "sim/schedule/spare_stacks.h"
 
@@ -39,16 +40,6 @@ Observation observation_in(std::string_view lines) {
   auto seen = from_json_line<Observation>(lines.substr(0, end));
   seen.run = *parse_hunted_run(lines.substr(end + 1));
   return seen;
-}
-
-Value without_bans(Value document) {
-  auto* expectations = document.find("expect");
-  if (expectations == nullptr) return document;
-  auto& tables = expectations->elements();
-  for (auto& table : tables) table.remove("forbid");
-  std::erase_if(tables, [](const Value& table) { return table.entries().empty(); });
-  if (tables.empty()) document.remove("expect");
-  return document;
 }
 
 Value faults_of(const Scenario& scenario, std::uint64_t seed) {

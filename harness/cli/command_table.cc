@@ -94,7 +94,7 @@ const std::vector<Command>& all_commands() {
        .notes = "The real brokers and Connect workers that `setup` installed run inside the "
                 "simulation. A finding is confirmed if a real run has the same harm, in the same "
                 "flow, for the same cause. The exit code is 0 if the run is confirmed, 1 if it is "
-                "not reproduced, and 2 if it cannot be confirmed.",
+                "not reproduced or only the real code has a harm, and 2 if it cannot be confirmed.",
        .examples = {with_kafka("confirm store/latest"),
                     with_kafka("confirm logquake.toml --seed 3")}},
       {.name = "setup",

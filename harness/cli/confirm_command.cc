@@ -62,6 +62,8 @@ Result<advice::RealResult> confirm_example(const std::string& path, const Sympto
   if (!before) return before.error();
   advice::RealResult result{example.file, before->result, confirm::headline_of(*before),
                             before->modelled};
+  // advice.json knows three results, and its text has the fourth.
+  if (before->result == confirm::real_only) result.result = confirm::not_reproduced;
   // Where the real code does not show the harm, its absence after the change proves nothing.
   if (changes == nullptr || before->result != confirm::confirmed || before->findings.empty())
     return result;
@@ -179,9 +181,9 @@ int confirm_command(const Settings& settings, const Catalog& catalog) {
                    catalog.program(), shell_quoted(destination.path() + "/real.toml"),
                    result->runs.back().seed));
   }
-  return result->result == confirm::confirmed        ? 0
-         : result->result == confirm::not_reproduced ? 1
-                                                     : 2;
+  return result->result == confirm::confirmed       ? 0
+         : result->result == confirm::unconfirmable ? 2
+                                                    : 1;
 }
 
 }  // namespace logquake::scenario

@@ -3,6 +3,7 @@ logquake_library(confirm
   SOURCES
     confirm.cc
     confirmation_text.cc
+    evidence.cc
     run_outcome.cc
   PUBLIC logquake::campaign
   PRIVATE logquake::shrink nlohmann_json::nlohmann_json)

@@ -26,8 +26,4 @@ struct Request {
 Result<Confirmation> confirm(const Scenario& scenario, const RealCode& code,
                              const Request& request);
 
-/// Fills in the findings, the result and its reason from the outcomes. `document` is the real scenario.
-void judge(Confirmation& confirmation, const RealCode& code, const Value& document,
-           const std::optional<Symptom>& only);
-
 }  // namespace logquake::scenario::confirm

@@ -18,6 +18,12 @@ namespace logquake::scenario::confirm {
 inline constexpr const char* confirmed = "confirmed";
 inline constexpr const char* not_reproduced = "not reproduced";
 inline constexpr const char* unconfirmable = "cannot be confirmed";
+inline constexpr const char* real_only = "real-only harm";
+
+// The values of Finding::evidence.
+inline constexpr const char* was_seen = "seen";
+inline constexpr const char* was_absent = "absent";
+inline constexpr const char* not_looked_for = "not looked for";
 
 struct FlowCounts {
   std::string kind;
@@ -57,8 +63,11 @@ struct Finding {
   Symptom harm;  // its count is that of the models; zero if only the real code has it
   std::vector<std::int64_t> counts{};  // one for each real run
   std::string result{};
-  std::string reason{};  // unless it is confirmed
-  LOGQUAKE_FIELDS(harm, counts, result, reason);
+  std::string reason{};     // unless it is confirmed
+  std::string component{};  // that causes it
+  std::string evidence{};   // of the real runs
+  bool decides = true;      // false beside the findings that have failed the models' run
+  LOGQUAKE_FIELDS(harm, counts, result, reason, component, evidence, decides);
 };
 
 struct Confirmation {
@@ -80,6 +89,8 @@ struct Confirmation {
                   changes, dropped_faults, model, runs, findings);
 };
 
+/// "DATA LOSS (acks=1), producers -> topic orders"
+std::string finding_title(const Symptom& harm);
 /// "confirmed on Kafka 4.3.1", or the result with its reason.
 std::string headline_of(const Confirmation& confirmation);
 std::string text_of(const Confirmation& confirmation, std::size_t columns);

@@ -23,13 +23,6 @@ std::string result_text(const std::string& result, const std::string& reason,
                 reason.empty() ? "" : ": ", reason);
 }
 
-std::string finding_title(const Symptom& harm) {
-  const auto known = report::harm_named(harm.kind);
-  return format("{} ({}){}{}", known ? std::string(report::title_of(*known)) : harm.kind,
-                harm.cause.empty() ? "cause unknown" : harm.cause, harm.where.empty() ? "" : ", ",
-                harm.where);
-}
-
 std::string counts_text(const RunOutcome& run, const std::string& where) {
   const auto flow = std::ranges::find(run.flows, where, &FlowCounts::where);
   if (flow == run.flows.end()) return "-";
@@ -97,12 +90,22 @@ std::string finding_text(const Finding& finding, const std::string& runtime) {
   std::vector<std::string> counts;
   for (const auto count : finding.counts) counts.push_back(std::to_string(count));
   const auto sides = format("model {}, real {}", finding.harm.count, joined(counts, " and "));
-  if (finding.harm.count == 0) return format("{}: {}; {}", finding.reason, sides, finding.harm.why);
-  return result_text(finding.result, finding.reason, runtime) +
-         (finding.result == unconfirmable ? "" : "; " + sides);
+  const auto result = finding.harm.count == 0
+                          ? format("{}: {}; {}", finding.reason, sides, finding.harm.why)
+                          : result_text(finding.result, finding.reason, runtime) +
+                                (finding.result == unconfirmable ? "" : "; " + sides);
+  return format("{} [{}; {}{}]", result, finding.component, finding.evidence,
+                finding.decides ? "" : "; not what failed the run");
 }
 
 }  // namespace
+
+std::string finding_title(const Symptom& harm) {
+  const auto known = report::harm_named(harm.kind);
+  return format("{} ({}){}{}", known ? std::string(report::title_of(*known)) : harm.kind,
+                harm.cause.empty() ? "cause unknown" : harm.cause, harm.where.empty() ? "" : ", ",
+                harm.where);
+}
 
 std::string headline_of(const Confirmation& confirmation) {
   return result_text(confirmation.result, confirmation.reason, confirmation.runtime);
@@ -205,11 +208,14 @@ std::string_view json_schema() {
       "type": "object", "required": ["harm", "counts", "result", "reason"],
       "properties": {"harm": {"type": "object", "description": "a symptom as in advice.json; count is 0 if only the real code has it"},
                      "counts": {"type": "array", "items": {"type": "integer"}, "description": "one for each real run"},
+                     "component": {"type": "string", "description": "that causes it"},
+                     "evidence": {"enum": ["seen", "absent", "not looked for"]},
+                     "decides": {"type": "boolean", "description": "false beside the findings that failed the models' run"},
                      "result": {"$ref": "#/$defs/result"}, "reason": {"type": "string"}}}}
   },
   "$defs": {
     "texts": {"type": "array", "items": {"type": "string"}},
-    "result": {"enum": ["confirmed", "not reproduced", "cannot be confirmed"]},
+    "result": {"enum": ["confirmed", "not reproduced", "cannot be confirmed", "real-only harm"]},
     "outcome": {
       "type": "object",
       "required": ["seed", "verdict", "doubt", "fingerprint", "flows", "harms", "failed_writes", "unavailable"],

@@ -4,6 +4,7 @@
 #include "harness/confirm/confirmation.h"
 #include "reports/judge/findings.h"
 #include "reports/judge/judge.h"
+#include "reports/outcome.h"
 #include "sim/base/contains.h"
 #include "sim/base/text.h"
 
@@ -48,10 +49,11 @@ RunOutcome outcome_of(const RunResult& result) {
     if (violation.is_forbidden || violation.checker == report::ledger_checker ||
         violation.checker == "leads-to" || violation.checker == "read-back")
       continue;
+    const auto link = std::ranges::find(report.links, violation.message, report::dead_link_text);
     add_harm(outcome.harms, {"violation",
                              "checkers",
                              violation.checker,
-                             "",
+                             link == report.links.end() ? "" : link->link,
                              violation.message,
                              {},
                              1,

@@ -30,8 +30,9 @@ class ProgramJournal {
 
   /// The format is the same in all, but a replay must give the programs the same input as the
   /// recording did. In version 1 a program's name means its first copy, no schema registry starts
-  /// on demand, and the first unsupported call ends the run.
-  static constexpr int newest_version = 2;
+  /// on demand, and the first unsupported call ends the run. Up to version 2, real Kafka servers
+  /// have another command line, and nobody asks them about open transactions.
+  static constexpr int newest_version = 3;
   int version = newest_version;
 
   /// Does nothing once the journal is full.

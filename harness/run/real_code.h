@@ -39,6 +39,8 @@ class RealCode {
   virtual std::string problem() const = 0;
   /// Runs the models. `scenario` must have nothing left to draw: see concrete().
   virtual RealTranslation translate(const Scenario& scenario, std::uint64_t seed) const = 0;
+  /// The part that causes the harm: "brokers", "clients", "database".
+  virtual std::string component_of(const Symptom& harm) const = 0;
   /// Why runs of `document` say nothing about that harm; empty if they can show it.
   virtual std::string why_unobservable(const Value& document, const Symptom& harm) const = 0;
   /// Whether two entries of the catalogue of causes cannot be told apart from outside the servers.

@@ -2,6 +2,7 @@
 logquake_library(real_servers
   SOURCES
     fault_translation.cc
+    harm_origins.cc
     install.cc
     ledger/commit_positions.cc
     ledger/observed_brokers.cc
@@ -23,6 +24,7 @@ logquake_library(real_servers
     world/placed_servers.cc
     world/real_servers.cc
     world/real_world.cc
+    world/recovery_watch.cc
     world/rest_port.cc
   PUBLIC logquake::kafka_scenarios
   PRIVATE logquake::programs logquake::queue_system logquake::user_programs)

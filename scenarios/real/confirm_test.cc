@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "harness/confirm/evidence.h"
 #include "harness/run/concrete.h"
 #include "harness/scenario/real_servers.h"
 #include "scenarios/platform/real_servers_system.h"
@@ -153,6 +154,7 @@ class OtherSettings : public RealCode {
   RealTranslation translate(const Scenario& scenario, std::uint64_t seed) const override {
     return {run(scenario, {.seed = seed}), document_, "<Kafka>", {"brokers"}};
   }
+  std::string component_of(const Symptom&) const override { return "brokers"; }
   std::string why_unobservable(const Value&, const Symptom&) const override { return {}; }
   bool are_same_cause(const std::string& one, const std::string& other) const override {
     return one == other;
@@ -187,6 +189,44 @@ restart = { node = "broker-1" }
   EXPECT_EQ(other->runs.size(), 3U);
 }
 
+/// Confirms on modelled brokers that are seen as real ones are.
+class ObservedKafka : public OtherSettings {
+ public:
+  ObservedKafka() : OtherSettings({}) {}
+  RealTranslation translate(const Scenario& scenario, std::uint64_t seed) const override {
+    auto result = real::translate(scenario, seed, {"/nowhere", "4.3.1", ""});
+    result.document.find("cluster")->set("runtime", Value::of_text("observed"));
+    return result;
+  }
+  std::string why_unobservable(const Value& document, const Symptom& harm) const override {
+    return real_kafka().why_unobservable(document, harm);
+  }
+};
+
+TEST_F(RealScenario, LetsTheForbiddenHarmDecide) {
+  const auto forbidding = [this](const std::string& harm) {
+    return *confirm(read(producer + R"(properties = "enable.idempotence=false"
+[[workload]]
+type = "consume"
+topics = ["orders"]
+properties = "auto.offset.reset=latest"
+[cluster]
+version = "4.3"
+[[fault]]
+at = "1s"
+invoke = { action = "fail-requests", argument = "Produce drop=connection topic=orders" }
+[[expect]]
+forbid = ")" + harm + "\"\n"),
+                    ObservedKafka(), {.runs = 1});
+  };
+
+  const auto of_brokers = forbidding("duplicates");
+  EXPECT_EQ(headline_of(of_brokers), "confirmed on Kafka 4.3.1");
+  EXPECT_EQ(of_brokers.runs.at(0).verdict, "passed");
+  EXPECT_EQ(headline_of(forbidding("loss")),
+            "cannot be confirmed: its cause is in a part that stays a model: clients");
+}
+
 const std::string flow = "producers -> topic orders";
 const Symptom acks_1{.kind = "loss", .stage = "produce", .where = flow, .entry = "kafka.acks-1"};
 
@@ -195,8 +235,8 @@ Confirmation judged(std::vector<Symptom> of_model, std::vector<Symptom> of_real,
   Confirmation all{
       .dropped_faults = std::move(dropped_faults),
       .model = {.harms = std::move(of_model)},
-      .runs = {{.doubt = doubt, .flows = {{"produce", flow}}, .harms = std::move(of_real)}}};
-  judge(all, real_kafka(), Value(), std::nullopt);
+      .runs = {{.doubt = doubt, .flows = {{"produce", flow, 9}}, .harms = std::move(of_real)}}};
+  judge(all, real_kafka(), Value(), {});
   return all;
 }
 
@@ -207,7 +247,8 @@ TEST(Confirmation, TakesNoOtherHarmCauseOrFlowForAMatch) {
     auto other = acks_1;
     other.*field = "other";
     const auto all = judged({acks_1}, {other});
-    EXPECT_EQ(all.result, not_reproduced);
+    EXPECT_EQ(all.findings.front().result, not_reproduced);
+    EXPECT_EQ(all.result, field == &Symptom::entry ? not_reproduced : real_only);
     EXPECT_EQ(all.findings.back().reason, "only the real code shows it");
   }
 }
@@ -221,17 +262,43 @@ TEST(Confirmation, NeitherConfirmsNorDeniesACauseThatOnlyAModelShows) {
   const auto all = judged({expired}, {seen});
   EXPECT_EQ(all.result, unconfirmable);
   EXPECT_EQ(all.findings.size(), 1U);
-  EXPECT_EQ(judged({seen}, {expired}).result, not_reproduced);
+  EXPECT_EQ(judged({seen}, {expired}).result, real_only);
 }
 
 TEST(Confirmation, OfAHarmlessRunNeedsAHarmlessRealRun) {
   EXPECT_EQ(judged({}, {}).result, confirmed);
-  EXPECT_EQ(judged({}, {acks_1}).result, not_reproduced);
+  EXPECT_EQ(judged({}, {acks_1}).result, real_only);
   EXPECT_EQ(judged({}, {}, "it never became ready").result, unconfirmable);
 }
 
+TEST(Confirmation, IsNeverConfirmedBesideAHarmOfTheRealCodeOnly) {
+  auto unexplained = acks_1;
+  unexplained.entry.clear();
+
+  const auto all = judged({acks_1}, {acks_1, unexplained});
+  EXPECT_EQ(all.result, real_only);
+  EXPECT_EQ(all.findings.front().result, confirmed);
+  EXPECT_EQ(all.findings.front().component, "brokers");
+}
+
+TEST(Confirmation, NeedsARealRunWithAVerdict) {
+  const auto all = judged({acks_1}, {acks_1}, "a transaction is open");
+  EXPECT_EQ(all.result, unconfirmable);
+  EXPECT_EQ(all.findings.front().evidence, was_seen);
+}
+
+TEST(Confirmation, TakesPendingRecordsForNoEvidence) {
+  for (auto all : {judged({acks_1}, {}), judged({}, {})}) {
+    all.runs.front().flows.front().pending = 1;
+    judge(all, real_kafka(), Value(), {});
+    EXPECT_EQ(all.result, unconfirmable);
+    for (const auto& finding : all.findings) EXPECT_EQ(finding.evidence, not_looked_for);
+  }
+  EXPECT_EQ(judged({acks_1}, {}).findings.front().evidence, was_absent);
+}
+
 TEST(Confirmation, SaysWhyAnAbsentHarmProvesNothing) {
-  EXPECT_PRED2(has, judged({acks_1}, {}, "it never became ready").reason, "never became ready");
+  EXPECT_PRED2(has, judged({acks_1}, {}, "it never became ready").reason, "has a verdict");
   EXPECT_PRED2(has, judged({acks_1}, {}, "", {"a znode is removed"}).reason, "a znode is removed");
   auto of_connect = acks_1;
   of_connect.entry = "jdbc.skipped-row";

@@ -9,12 +9,14 @@
 #include "scenarios/postgres/system.h"
 #include "scenarios/program_traffic/system.h"
 #include "scenarios/queue/system.h"
+#include "scenarios/real/harm_origins.h"
 #include "scenarios/real/install.h"
 #include "scenarios/real/ledger/outside_ledger.h"
 #include "scenarios/real/plan/installed_code.h"
 #include "scenarios/real/translation.h"
 #include "scenarios/real/world/placed_servers.h"
 #include "scenarios/real/world/real_world.h"
+#include "scenarios/real/world/recovery_watch.h"
 #include "scenarios/user_programs/system.h"
 
 namespace logquake::scenario {
@@ -34,7 +36,7 @@ class RealServersPart : public Part, public ServerRuntime {
   }
   std::vector<CheckerFactory> checkers() const override {
     if (!is_active()) return {};
-    return {real::read_back_checker()};
+    return {real::read_back_checker(), real::recovery_checker()};
   }
   void add_targets(FaultTargets& targets) const override {
     if (real_.has_real_brokers) targets.actions.emplace_back(real::unregister_broker_action);
@@ -59,7 +61,7 @@ class RealServersPart : public Part, public ServerRuntime {
   }
 
   bool admit_checker(const std::string& name) override {
-    if (name == real::read_back_name) return true;
+    if (name == real::read_back_name || name == real::recovery_name) return true;
     if (name == ledger::leads_to_name) return false;  // read-back judges these
     for (const auto& system : {database_system(), postgres_system(), queue_system(),
                                programs_system(), program_traffic_system()}) {
@@ -88,6 +90,7 @@ class RealKafka : public RealCode {
   RealTranslation translate(const Scenario& scenario, std::uint64_t seed) const override {
     return real::translate(scenario, seed, real::InstalledCode::find());
   }
+  std::string component_of(const Symptom& harm) const override { return real::component_of(harm); }
   std::string why_unobservable(const Value& document, const Symptom& harm) const override {
     return real::why_unobservable(document, harm);
   }
@@ -108,7 +111,10 @@ System real_servers_system() {
               {{std::string(real::read_back_name),
                 "K-INV-1: on real servers, acknowledged records are in the final logs and reach "
                 "their groups, once and in "
-                "order, unless a setting or fault explains it; it also judges `leads-to` there"}},
+                "order, unless a setting or fault explains it; it also judges `leads-to` there"},
+               {std::string(real::recovery_name),
+                "K-INV-80, K-INV-91: after healing, real servers start, serve and replicate again, "
+                "and no transaction that has ended stays open"}},
           .actions = {{std::string(real::unregister_broker_action),
                        "argument: a real broker that is down, or `crashed`; the controller drops "
                        "it at once, without waiting for its session to expire"}},

@@ -12,11 +12,9 @@
 #include "models/connect/data/json.h"
 #include "reports/plain_text.h"
 #include "scenarios/common/operator_plan.h"
-#include "scenarios/connect/excuses.h"
 #include "scenarios/connect/plan/placed_connector.h"
 #include "scenarios/connect/plan/planned_connectors.h"
 #include "scenarios/connect/workloads/command_workload.h"
-#include "scenarios/kafka/excuses.h"
 #include "scenarios/platform/platform_setup.h"
 #include "scenarios/real/fault_translation.h"
 #include "sim/base/contains.h"
@@ -245,40 +243,6 @@ RealTranslation translate(const Scenario& scenario, std::uint64_t seed,
   list_modelled(plan, result);
   translate_faults(scenario.plan, struck, !plan.cluster.release.features.kraft, result);
   return result;
-}
-
-std::string why_unobservable(const Value& document, const Symptom& harm) {
-  if (harm.stage == "commit" || harm.stage == "replicate")
-    return "it happens in the database, which stays a model";
-  const auto is_of = [&harm](std::string_view system) { return harm.entry.starts_with(system); };
-  if (!runs_real_code(document, "connect") &&
-      (is_of("connect.") || is_of("jdbc.") || is_of("cdc.") || is_of("postgres-cdc.")))
-    return "its cause is in Connect, which stays a model";
-  constexpr auto followed = std::to_array<std::string_view>(
-      {"produce", "consume", "capture", "copy", "leads-to", "availability"});
-  if (contains(followed, harm.stage)) return {};
-  return harm.stage == "checkers"
-             ? "only a checker of the models' inner state sees it"
-             : format("flows of the kind \"{}\" are not followed on real servers", harm.stage);
-}
-
-bool are_same_cause(const std::string& entry, const std::string& other) {
-  // From outside, a repeated row does not show which of two connectors has repeated it.
-  constexpr std::array repeats{excuses::at_least_once.name, causes::at_least_once_offsets.name,
-                               causes::sink_restart.name, causes::source_restart.name};
-  return entry == other || (contains(repeats, entry) && contains(repeats, other));
-}
-
-// The evidence for each exact cause is an event inside a coordinator.
-bool may_show_as(const std::string& exact, const std::string& seen) {
-  using Causes = std::pair<std::string_view, std::string_view>;
-  constexpr auto general =
-      std::to_array<Causes>({{excuses::expired_offset.name, causes::begins_at_earliest.name},
-                             {excuses::expired_offset.name, excuses::begins_at_latest.name},
-                             {excuses::slow_poll.name, causes::at_least_once_commits.name},
-                             {excuses::slow_transaction.name, causes::client_error.name},
-                             {causes::expired_transactional_id.name, causes::client_error.name}});
-  return contains(general, Causes(exact, seen));
 }
 
 }  // namespace logquake::scenario::real

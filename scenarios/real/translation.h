@@ -12,8 +12,5 @@ namespace logquake::scenario::real {
 /// As in RealCode.
 RealTranslation translate(const Scenario& scenario, std::uint64_t seed,
                           const InstalledCode& installed);
-std::string why_unobservable(const Value& document, const Symptom& harm);
-bool are_same_cause(const std::string& entry, const std::string& other);
-bool may_show_as(const std::string& exact, const std::string& seen);
 
 }  // namespace logquake::scenario::real

@@ -107,6 +107,13 @@ void ObservedBrokers::note_transaction(const sim::TraceEvent& event) {
   }
 }
 
+const TransactionLog::Transaction* ObservedBrokers::transaction_at(const std::string& partition,
+                                                                   std::int64_t offset) const {
+  const auto* records = readers_->topics().partition(partition);
+  const auto number = records == nullptr ? ledger::no_record : records->latest_at(offset);
+  return number == ledger::no_record ? nullptr : (*records)[number].transaction.get();
+}
+
 void ObservedBrokers::apply_read_back() {
   for (auto& records : readers_->topics().partitions()) {
     mark_removed(records);

@@ -35,6 +35,9 @@ class ObservedBrokers : public ledger::BrokerView {
   const FinalState& end() const { return end_; }
   const std::map<std::string, Instant>& last_appends() const { return last_appends_; }  // by topic
 
+  /// Of the record that was last seen at that offset; may be null.
+  const Transaction* transaction_at(const std::string& partition, std::int64_t offset) const;
+
   bool sees_inside() const override { return false; }
   bool can_see(const sim::TraceEvent& event) const override;
   bool has_transactions() const override { return !by_epoch_.empty(); }

@@ -32,6 +32,7 @@ class OutsideLedger {
     return ledger_.timings(flows);
   }
 
+  const ObservedBrokers& brokers() const { return brokers_; }
   const GroupProgress& groups() const { return groups_; }
   /// When a record of the user's was last appended, or a database last committed.
   Instant last_write() const;

@@ -3,7 +3,9 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "models/protocol/ids.h"
@@ -43,7 +45,15 @@ struct FinalState {
     bool is_stable = false;
     std::map<kafka::TopicPartition, kafka::Offset> committed{};
   };
+  struct OpenTransaction {
+    std::int64_t producer = -1;
+    Instant since{};      // when it was first read
+    std::string state{};  // at its coordinator, once that has no open transaction of the producer
+    std::optional<Instant> ended{};  // when the coordinator first said so
+  };
 
+  /// By partition and first offset, as of `read_at`.
+  std::map<std::pair<std::string, std::int64_t>, OpenTransaction> open_transactions;
   std::map<std::string, FinalLog> logs;      // of the user's partitions
   std::map<std::string, Group> sink_groups;  // by group id
   /// When the last complete reading began; zero before the first.

@@ -11,6 +11,7 @@
 #include "models/protocol/describe_quorum.h"
 #include "models/protocol/fetch.h"
 #include "models/protocol/group_admin.h"
+#include "models/protocol/transaction_admin.h"
 #include "scenarios/common/nodes.h"
 #include "scenarios/connect/plan/placed_connector.h"
 #include "scenarios/real/plan/launches.h"
@@ -148,7 +149,48 @@ class Observer {
       end.sink_groups[id].is_stable = group && group->group_state == "Stable";
       if (offsets) end.sink_groups[id].committed = *offsets;
     }
-    if (end.trouble.empty()) end.read_at = began;
+    if (!end.trouble.empty()) return;
+    end.read_at = began;
+    find_open_transactions();
+    const auto is_overdue = [began](const auto& each) { return began > each.second.since + 2s; };
+    if (seen_->asks_coordinators && std::ranges::any_of(end.open_transactions, is_overdue))
+      ask_coordinators();
+  }
+
+  void find_open_transactions() {
+    auto& end = seen_->end;
+    const auto before = std::exchange(end.open_transactions, {});
+    for (const auto& [partition, log] : end.logs) {
+      const auto first =
+          std::ranges::find(log.entries, FinalLog::Visibility::open, &FinalLog::Entry::visibility);
+      if (first == log.entries.end()) continue;
+      const std::pair where(partition, first->offset);
+      end.open_transactions[where] =
+          before.contains(where) ? before.at(where)
+                                 : FinalState::OpenTransaction{first->producer, end.read_at};
+    }
+  }
+
+  void ask_coordinators() {
+    std::map<std::int64_t, std::string> states;  // by producer id
+    for (int number = 1; number <= cluster_.settings().brokers; ++number) {
+      const kafka::BrokerId broker(number);
+      auto& channel = readers_.try_emplace(broker, node_, address_of(broker)).first->second;
+      const auto listed =
+          channel.call(kafka::ListTransactionsRequest{{"CompleteCommit", "CompleteAbort", "Empty"}},
+                       observer_patience);
+      if (!listed) continue;
+      for (const auto& each : listed->transaction_states) {
+        states[each.producer_id.value()] = each.transaction_state;
+      }
+    }
+    // It must hold in every round, because a deposed coordinator may list an old state for a moment.
+    for (auto& [where, open] : seen_->end.open_transactions) {
+      open.state = states[open.producer];
+      open.ended = open.state.empty()
+                       ? std::nullopt
+                       : std::optional(open.ended.value_or(node_.simulation().now()));
+    }
   }
 
   /// Goes on where the last reading ended, unless the leader has changed. Returns what went wrong.
@@ -204,10 +246,21 @@ class Observer {
       for (const auto& name : operations_.names) {
         const auto answer = connect::call_rest(
             node_, worker, {"GET", format("/connectors/{}/status", name), {}}, observer_patience);
-        if (answer) seen_->connectors[name] = {began, read_status(name, *answer)};
+        if (answer) note_status(seen_->connectors[name], began, read_status(name, *answer));
       }
       if (workers.size() > 1) find_connect_leader();
     }
+  }
+
+  static void note_status(ConnectorState& state, Instant at, const std::string& trouble) {
+    state.at = at;
+    state.trouble = trouble;
+    if (trouble.empty()) state.last_running = at;
+    if (!trouble.starts_with("FAILED") && !trouble.starts_with("RESTARTING: ")) return;
+    if (state.error.empty() || at - state.last_error > ConnectorState::restart_cycle)
+      state.first_error = at;
+    state.error = trouble;
+    state.last_error = at;
   }
 
   /// What is wrong with the connector; empty if nothing is.

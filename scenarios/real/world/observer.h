@@ -19,8 +19,16 @@ namespace logquake::scenario::real {
 inline constexpr std::string_view observer_node = "observer-1";
 
 struct ConnectorState {
+  /// The operator restarts a failed task, which then counts as running until it fails again.
+  static constexpr Duration restart_cycle = 30s;
+
   Instant at{};         // of the request
   std::string trouble;  // empty if the connector and all its tasks run, or were paused or stopped
+  Instant last_running{};
+  // The latest series of errors that follow each other within a restart cycle.
+  std::string error{};
+  Instant first_error{};
+  Instant last_error{};
 };
 
 /// What the observer and the world share.
@@ -32,6 +40,7 @@ struct Observations {
   std::map<std::string, ConnectorState> connectors;
   std::map<std::string, std::string> workers;  // by task, "my-sink-0"
   std::string connect_leader;
+  bool asks_coordinators = true;  // false in the replay of a run that did not
   bool has_placed_topics = false;
   std::string refusal;  // of a topic in `placement`
   /// Set by the world: the load is over, so the final read may begin.

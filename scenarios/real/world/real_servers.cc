@@ -70,6 +70,8 @@ void RealServers::run(sim::Node& node, const ProgramPlan& program) {
     if (!exit->was_stopped && injector.struck().empty()) {
       context_.fail(node, "the real server stopped before any fault, with " + at_start);
     } else if (!exit->was_stopped && !injector.is_armed() && ++machine.failed_starts == 3) {
+      // The small heap is our choice.
+      has_crash_loop_ = (why + at_start).find("OutOfMemoryError") == std::string::npos;
       context_.fail(node,
                     "the real server does not start again after the faults, with " + at_start);
     } else {

@@ -29,6 +29,8 @@ class RealServers : public std::enable_shared_from_this<RealServers> {
   ProgramContext& context() { return context_; }
   /// Why the run cannot be judged; empty if it can.
   const std::string& failure() const { return context_.failure; }
+  /// Whether that is a server which keeps exiting after the faults have healed.
+  bool has_crash_loop() const { return has_crash_loop_; }
 
  private:
   struct Machine {
@@ -44,6 +46,7 @@ class RealServers : public std::enable_shared_from_this<RealServers> {
   std::vector<ProgramPlan> programs_;  // the own ones first
   std::size_t own_;
   ProgramContext context_;
+  bool has_crash_loop_ = false;
   std::map<std::string, Machine, std::less<>> machines_;
 };
 

@@ -4,6 +4,7 @@
 #include <iterator>
 #include <utility>
 
+#include "harness/run/run_programs.h"
 #include "harness/scenario/composite_world.h"
 #include "reports/plain_text.h"
 #include "scenarios/common/listening.h"
@@ -21,6 +22,7 @@
 #include "scenarios/real/ledger/outside_ledger.h"
 #include "scenarios/real/plan/launches.h"
 #include "scenarios/real/world/placed_servers.h"
+#include "scenarios/real/world/recovery_watch.h"
 #include "sim/base/contains.h"
 #include "sim/base/text.h"
 #include "sim/trace/shared_view.h"
@@ -60,6 +62,8 @@ class RealWorld : public CompositeWorld {
       if (const auto ledger = alive.lock()) ledger->on_fact(event);
     });
     (void)sim::SharedView<OutsideLedgerLink>("", {ledger_.get()}).fed_by(simulation.trace());
+    (void)sim::SharedView<RecoveryLink>("", {&recovery_}).fed_by(simulation.trace());
+    seen_->asks_coordinators = !replays_journal_up_to(*program_host_of(simulation), 2);
     if (plan_.is_served)
       (void)sim::SharedView<traffic::AwaitedOutputs>("", {[this] { return missing_outputs(); }})
           .fed_by(simulation.trace());
@@ -90,8 +94,11 @@ class RealWorld : public CompositeWorld {
   }
 
   bool load_done() const override {
-    return !failure().empty() || (stores_.load_done() && are_finished(producers_.progress()) &&
-                                  are_finished(terminals_.progress()));
+    // The runner asks nothing else while a workload waits for broken servers.
+    if (healed_at_) recovery_.look(crash_loop());
+    return !failure().empty() || recovery_.breakage() ||
+           (stores_.load_done() && are_finished(producers_.progress()) &&
+            are_finished(terminals_.progress()));
   }
 
   void stop_load() override {
@@ -101,7 +108,7 @@ class RealWorld : public CompositeWorld {
 
   void healed(const std::set<std::string>& gone) override {
     healed_at_ = simulation_.now();
-    gone_ = gone;
+    recovery_.healed(gone);
     operator_->restarts_now = plan_.operations.restarts_failed;
     stores_.healed(gone);
     for (auto* clients : {&producers_, &consumers_, &terminals_}) clients->give_up(gone);
@@ -119,23 +126,27 @@ class RealWorld : public CompositeWorld {
       return {{format("the operator {}", operator_->task),
                {},
                operator_->trouble + waiting_connector({})}};
+    if (recovery_.breakage()) return {*recovery_.breakage()};
     auto all = stores_.pending();
     if (!load_done())
       all.push_back({"a workload is still waiting for its last responses", "K-INV-81"});
-    add_pending_brokers(all);
+    std::ranges::move(recovery_.pending_brokers(), std::back_inserter(all));
     if (all.empty()) add_pending_reads(all);
     if (all.empty() && !plan_.operations.connectors.empty()) add_pending_connectors(all);
     return all;
   }
-  bool is_settled() const override { return !failure().empty() || pending().empty(); }
 
-  // Why a real server does not recover cannot be seen from outside, so that is never a violation.
+  // Waiting costs CPU time on real servers, so a permanent failure ends the run.
+  bool is_settled() const override {
+    return !failure().empty() || recovery_.breakage() || pending().empty() ||
+           (healed_at_ && have_connectors_failed_for_good());
+  }
+
+  // What is proven to be broken is a violation of `servers-recover`, or a dead link.
   std::vector<Hopeless> hopeless() const override {
     std::vector<Hopeless> all;
     for (const auto& each : pending()) {
-      const auto why = !failure().empty() ? failure()
-                       : each.why.empty() ? "the real servers do not show why"
-                                          : each.why;
+      const auto why = failure().empty() ? recovery_.why_unproven(each) : failure();
       all.push_back(Hopeless{.why = why, .is_only_late = true}.about(each));
     }
     return all;
@@ -207,9 +218,13 @@ class RealWorld : public CompositeWorld {
       if (seen == seen_->connectors.end()) continue;
       auto& link = all.emplace_back(
           report::LinkStatus{.link = title_of_connector(connector), .error = seen->second.trouble});
-      if (!link.error.empty())
+      if (recovery_.failing_time(seen->second) >= connector_silence) {
+        link.state = report::LinkState::failed;
+        link.error = seen->second.error;
+      } else if (!link.error.empty()) {
         link.state = link.error.starts_with("FAILED") ? report::LinkState::failed
                                                       : report::LinkState::waiting;
+      }
     }
     return all;
   }
@@ -267,28 +282,31 @@ class RealWorld : public CompositeWorld {
     return {};
   }
 
-  void add_pending_brokers(std::vector<Pending>& all) const {
-    const auto& cluster = seen_->cluster;
-    for (const auto& node : Cluster(plan_.cluster).broker_nodes()) {
-      const auto serving = cluster.last_serving.find(*broker_of_node(node));
-      // One that was paused says that it is alive until it has caught up with the controller.
-      if (!gone_.contains(node) &&
-          (serving == cluster.last_serving.end() || serving->second < *healed_at_ + 1s))
-        all.push_back({node + " is not serving", "K-INV-80"});
+  std::string crash_loop() const {
+    for (const auto& servers : servers_) {
+      if (servers->has_crash_loop()) return servers->failure();
     }
-    for (const auto& [name, partition] : cluster.partitions) {
-      const auto& term = partition.terms.back();
-      const auto is_missing = [&](auto broker) {
-        return !contains(term.isr, broker) && !gone_.contains(broker_node(broker));
-      };
-      if (term.leader == kafka::no_broker) {
-        all.push_back({name + " has no leader", "K-INV-80"});
-      } else if (std::ranges::any_of(partition.replicas, is_missing)) {
-        all.push_back({format("{} has {} of {} replicas in sync", name, term.isr.size(),
-                              partition.replicas.size()),
-                       "K-INV-80"});
-      }
-    }
+    return {};
+  }
+
+  /// Whether all that is left to wait for are connectors that fail again after each restart.
+  bool have_connectors_failed_for_good() const {
+    // The task of a lost worker keeps its last status until it is assigned again.
+    const auto patience =
+        connector_silence + (plan_.cluster.connect_workers > 1 ? plan_.lost_worker_delay : 0s);
+    const auto keeps_failing = [&](const auto& each) {
+      return recovery_.failing_time(each.second) >= patience;
+    };
+    const auto is_decided = [&](const auto& each) {
+      return keeps_failing(each) || each.second.trouble.empty();
+    };
+    if (std::ranges::none_of(seen_->connectors, keeps_failing) ||
+        !std::ranges::all_of(seen_->connectors, is_decided) ||
+        simulation_.now() - ledger_->last_write() < connector_silence)
+      return false;
+    auto others = stores_.pending();
+    add_pending_reads(others);
+    return others.empty();
   }
 
   void add_pending_reads(std::vector<Pending>& all) const {
@@ -306,10 +324,14 @@ class RealWorld : public CompositeWorld {
     };
     if (end.read_at < std::max(*healed_at_, due) || std::ranges::any_of(end.logs, is_outdated))
       return all.push_back({"the topics have not been read back", "K-INV-81", end.trouble});
+    // A program's transaction may stay ongoing for its whole timeout, but not after it has ended.
+    for (const auto& [where, open] : end.open_transactions) {
+      if (!plan_.is_served || open.ended)
+        all.push_back({.line = "a transaction is open in " + where.first,
+                       .clause = "K-INV-91",
+                       .partition = where.first});
+    }
     for (const auto& [partition, log] : end.logs) {
-      if (!plan_.is_served && std::ranges::count(log.entries, FinalLog::Visibility::open,
-                                                 &FinalLog::Entry::visibility) > 0)
-        all.push_back({format("a transaction is open in {}", partition), "K-INV-91"});
       for (const auto& group : plan_.consume) {
         if (!group.is_awaited || !contains(group.workload.topics, topic_part(partition))) continue;
         const auto& id = group.workload.config.at("group.id");
@@ -368,6 +390,7 @@ class RealWorld : public CompositeWorld {
   const std::set<std::string>& skipped_checkers_;
   std::shared_ptr<Observations> seen_;
   std::shared_ptr<OutsideLedger> ledger_;
+  mutable RecoveryWatch recovery_{simulation_, plan_, *seen_, ledger_->brokers()};
   StoreWorlds stores_;
   std::shared_ptr<const ClusterView> view_;
   std::shared_ptr<const ClientTroubles> troubles_;
@@ -379,7 +402,6 @@ class RealWorld : public CompositeWorld {
   std::shared_ptr<OperatorProgress> operator_ = std::make_shared<OperatorProgress>();
   std::vector<std::shared_ptr<RealServers>> servers_;
   std::optional<Instant> healed_at_;
-  std::set<std::string> gone_;
   bool has_started_ = false;
   mutable Instant last_rebalance_{};  // of a sink's group
   // Both are computed once for each final read.
