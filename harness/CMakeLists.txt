@@ -16,7 +16,7 @@ add_library(logquake_engine
   inspect/lines_from_the_end.cc
   inspect/missing_facts.cc
   inspect/page_views.cc
-  inspect/report_reader.cc
+  inspect/real_run_files.cc inspect/report_reader.cc
   inspect/rule_book.cc
   inspect/short_words.cc
   inspect/run_comparison.cc

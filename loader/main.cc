@@ -5,11 +5,14 @@
 #include <sys/syscall.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <csignal>
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "loader/base/calls.h"
 #include "loader/base/channel.h"
@@ -32,10 +35,21 @@
 namespace logquake::loader {
 namespace {
 
+std::vector<std::string> relaunch_words;  // `machine` points into them
+
+void relaunch(std::string_view words, long wall_offset);
+
 void receive_frame(const FrameHeader& header, std::string_view bytes) {
   switch (header.kind) {
     case FrameKind::go:
       follow_wall_clock_step(header.value - machine.wall_offset);
+      break;
+    case FrameKind::serve_copies:
+      release_volume();
+      serve_copies();
+      break;
+    case FrameKind::relaunch:
+      relaunch(bytes, header.value);
       break;
     case FrameKind::signal:
       send_signal(*find_process(main_process_id), header.id, {SI_USER});
@@ -86,6 +100,18 @@ void mount_files(const char* const* arguments) {
       create_system_files(arguments[mounts_argument], arguments[directory_argument]);
 }
 
+// Moves the running program to another machine, with that machine's name and files.
+void relaunch(std::string_view words, long wall_offset) {
+  words = relaunch_words.emplace_back(words);
+  std::array<const char*, command_argument> arguments{};
+  for (auto& argument : arguments) argument = take_until(words, '\0').data();
+  follow_wall_clock_step(wall_offset - std::exchange(machine.wall_offset, wall_offset));
+  machine.hosts.clear();
+  read_arguments(arguments.data());
+  mount_files(arguments.data());
+  add_memory_file("/run/relaunch-environment", words);
+}
+
 long number_in_environment(const char* const* environment, std::string_view name) {
   for (; *environment; ++environment) {
     std::string_view setting = *environment;
@@ -118,6 +144,7 @@ extern "C" void loader_main(long argument_count, const char* const* arguments) {
   set_timer_slack(
       std::clamp(number_in_environment(environment, "LOGQUAKE_TIMER_SLACK_MS"), 0L, 1000L) *
       millisecond);
+  limit_call_rate(number_in_environment(environment, "LOGQUAKE_CALLS_PER_SECOND"));
   if (*arguments[snapshot_argument] != '\0') begin_start_up(serve_copies);
   mount_files(arguments);
   for (const auto device : {Device::null, Device::standard_output, Device::standard_error})

@@ -36,6 +36,10 @@ enum class FrameKind : std::int32_t {
   write_result,     // `value` is an errno, or 0
   check_writes,     // the disk has had a fault: from now on, ask with `disk_write`
   bit_rot,          // flips `value` bits of the file that the bytes name
+
+  // Only for warm starts; see harness/programs/warm_start.h.
+  serve_copies,  // the loader stops here, and forks a copy of itself on each request
+  relaunch,  // a copy's first frame: the arguments before `command_argument`, then the environment, each ended by a zero byte; `value` as in `go`
 };
 
 inline constexpr auto last_loader_frame = FrameKind::outside_volumes;

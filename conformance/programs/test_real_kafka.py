@@ -1,6 +1,10 @@
-"""`setup` and `confirm`. Only the release test needs Java and Maven."""
+"""`setup` and `confirm`. Only the release tests need Java and Maven."""
 import json
+import os
 import pathlib
+import signal
+import subprocess
+import tarfile
 
 import jsonschema
 import pytest
@@ -27,6 +31,78 @@ def test_setup_without_java_installs_nothing(cli: Cli, cache: pathlib.Path, monk
     monkeypatch.setenv("JAVA_HOME", "/nowhere")
     assert "Java 17" in cli("setup", code=4).stderr
     assert not cache.exists()
+
+
+@pytest.fixture
+def installed(cache: pathlib.Path) -> pathlib.Path:
+    """An installation whose Java only writes a file and three log entries."""
+    cache.mkdir(parents=True)
+    (cache / "versions.properties").write_text("kafka=4.3.1\nconnectors=\n")
+    (cache / "java").write_text("#!/bin/sh\necho kept >/data/file\n"
+                                "for level in INFO WARN ERROR; do echo $level entry >&2; done\n")
+    (cache / "java").chmod(0o755)
+    return cache
+
+
+def run_on_installed(cli: Cli, *options: str, code: int = 2) -> subprocess.CompletedProcess[str]:
+    return cli("run", STORY, "--set", "cluster.runtime=real", "--allow-programs", "--format", "json", "--out", "r",
+               *options, code=code)
+
+
+def test_a_killed_setup_leaves_the_installation_in_use(cli: Cli, installed: pathlib.Path, tmp_path: pathlib.Path) -> None:
+    tools = tmp_path / "bin"
+    tools.mkdir()
+    (tools / "java").write_text("#!/bin/sh\necho 'openjdk version \"17\"'\n")
+    (tools / "mvn").write_text("#!/bin/sh\nsleep 600\n")
+    for tool in tools.iterdir():
+        tool.chmod(0o755)
+    environment = os.environ | {"JAVA_HOME": str(tmp_path), "PATH": f"{tools}:{os.environ['PATH']}"}
+    with subprocess.Popen([os.environ["LOGQUAKE"], "setup"], env=environment, stderr=subprocess.PIPE,
+                          start_new_session=True) as setup:
+        assert setup.stderr and b"Fetching" in setup.stderr.readline()
+        os.killpg(setup.pid, signal.SIGTERM)
+
+    assert setup.returncode == -signal.SIGTERM
+    assert json.loads(run_on_installed(cli).stdout)["environment"]["kafka"] == "4.3.1"
+    installed.rename(f"{installed}.previous")  # as between the two renames at its end
+    assert json.loads(run_on_installed(cli).stdout)["environment"]["kafka"] == "4.3.1"
+
+
+def test_a_scenario_gets_only_the_release_that_it_names(cli: Cli, installed: pathlib.Path) -> None:
+    run_on_installed(cli, "--set", "cluster.release=4.3.1")
+    assert "setup --kafka-version 3.9.1" in run_on_installed(cli, "--set", "cluster.release=3.9.1", code=4).stderr
+    assert "dots and hyphens" in run_on_installed(cli, "--set", "cluster.release=a/../b", code=4).stderr
+    (installed.rename(installed.with_name("kafka-3.9.1")) / "versions.properties").write_text("kafka=3.9.1\n")
+    assert 'version = "3.7"' in run_on_installed(cli, "--set", "cluster.release=3.9.1", code=4).stderr
+    assert "from 3.7 on" in cli("setup", "--kafka-version", "3.6.2", code=4).stderr
+    assert "from 2.7 on" in cli("setup", "--debezium-version", "2.7", code=4).stderr
+
+
+@pytest.mark.usefixtures("installed")
+def test_logs_are_kept_and_disks_exported(cli: Cli, tmp_path: pathlib.Path) -> None:
+    run_on_installed(cli, "--export-disks", "disks")
+    log, trace = ((tmp_path / "r" / name).read_text() for name in ("servers.log", "trace.jsonl"))
+    assert "broker-1 INFO entry" in log
+    assert "ERROR entry" in trace and "WARN entry" not in trace
+    with tarfile.open(tmp_path / "disks/broker-1.tar") as disk:
+        assert disk.getmember("data/file").size == len("kept\n")
+    assert "empty folder" in run_on_installed(cli, "--export-disks", "disks", code=4).stderr
+
+    run_on_installed(cli, "--set", "cluster.log_level=info")
+    assert (tmp_path / "r/servers.log").read_text() == log
+    assert "INFO entry" in (tmp_path / "r/trace.jsonl").read_text()
+
+
+@pytest.mark.release
+@pytest.mark.parametrize(("release", "clauses"), [("4.3.1", ["K-INV-91"]), ("4.2.1", [])])
+def test_kafka_20734(cli: Cli, tmp_path: pathlib.Path, release: str, clauses: list[str]) -> None:
+    cli("setup", "--kafka-version", release, code=0)
+    result = json.loads(cli("run", ROOT / "examples/kafka-20734.toml", "--set", f"cluster.release={release}",
+                            "--allow-programs", "--check-determinism", "--format", "json", "--out", "r",
+                            code=len(clauses)).stdout)
+    assert [each["clause"] for each in result["violations"]] == clauses
+    assert result["environment"]["start"] == "warm"
+    assert ("WriteTxnMarkers" in (tmp_path / "r/messages.jsonl").read_text()) == (not clauses)
 
 
 @pytest.mark.release

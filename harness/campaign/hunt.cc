@@ -11,6 +11,7 @@
 #include "harness/campaign/run_pages.h"
 #include "harness/campaign/stories.h"
 #include "harness/inspect/directory_owner.h"
+#include "harness/inspect/real_run_files.h"
 #include "harness/process/first_in_order.h"
 #include "harness/process/worker_pool.h"
 #include "harness/run/runner.h"
@@ -286,7 +287,10 @@ class Hunter {
       files.emplace_back("timings.jsonl", std::move(sorted));
     }
     report.wall = since(start_);
-    for (auto& file : files_of_report(report)) files.push_back(std::move(file));
+    for (auto& file : files_of_report(report)) {
+      if (file.first == "hunt.json") file.second = with_environments(scenarios_, file.second);
+      files.push_back(std::move(file));
+    }
     if (auto written = replace_files(directory, files); !written) return written.error();
     return report;
   }

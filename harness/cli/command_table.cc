@@ -100,8 +100,8 @@ const std::vector<Command>& all_commands() {
       {.name = "setup",
        .about = "Install the real Kafka and Debezium, for `confirm` and runtime = \"real\"",
        .run = setup_command,
-       .flags = {"kafka-home"},
-       .notes = "It fetches pinned jars with Maven, verifies their checksums, and keeps them in "
+       .flags = {"kafka-version", "debezium-version", "kafka-home"},
+       .notes = "It fetches the jars with Maven, verifies their checksums, and keeps them in "
                 "~/.cache/logquake, or below XDG_CACHE_HOME. It needs Java 17 or later, on Linux "
                 "on x86-64. No other command downloads anything.",
        .examples = {with_kafka("setup"), with_kafka("setup --kafka-home /opt/kafka")}},
@@ -137,7 +137,7 @@ const std::vector<Command>& all_commands() {
                      Completes::scenarios}},
        .flags = {"seed", "strategy", "set", "defect", "forbid", "out", "format",
                  "check-determinism", "keep", "log", "patience", "memory", "in-process", "trace",
-                 "full", "page", "allow-programs", "no-experiments"},
+                 "full", "page", "allow-programs", "export-disks", "no-experiments"},
        .examples = {{"run {scenario} --seed 7"},
                     with_kafka("run kafka-acks-all --set cluster.brokers=5 --out five-brokers"),
                     {"run ./mine.toml --check-determinism"}}},
@@ -182,7 +182,8 @@ const std::vector<Command>& all_commands() {
                      "failure), or the directory or journal of a served session",
                      required, Completes::runs}},
        .flags = {"out", "format", "check-determinism", "keep", "log", "patience", "memory",
-                 "in-process", "trace", "around", "break-at", "full", "page", "allow-programs"},
+                 "in-process", "trace", "around", "break-at", "full", "page", "allow-programs",
+                 "export-disks"},
        .notes = "Without --allow-programs, a stored run's programs are replayed from their journal "
                 "and none is started. RUN may also be a file in a hunt's journals folder.",
        .examples = {{"replay store/latest"},

@@ -93,7 +93,8 @@ Result<advice::RealResult> confirm_example(const std::string& path, const Sympto
 
 bool can_confirm(const Scenario& scenario) {
   const auto* code = real_code_of(*scenario.catalog);
-  if (const auto problem = code == nullptr ? no_real_code : code->problem(); !problem.empty()) {
+  if (const auto problem = code == nullptr ? no_real_code : code->problem(scenario.document);
+      !problem.empty()) {
     bad_input(problem);
     return false;
   }
@@ -130,8 +131,10 @@ int setup_command(const Settings& settings, const Catalog& catalog) {
   const auto* code = real_code_of(catalog);
   if (code == nullptr) return bad_input(no_real_code);
   const AllowPrograms asked_for;
-  const auto installed = code->install(
-      {settings.kafka_home, [](const std::string& step) { print_error(step + "\n"); }}, catalog);
+  const auto installed =
+      code->install({settings.kafka_home, [](const std::string& step) { print_error(step + "\n"); },
+                     settings.kafka_version, settings.debezium_version},
+                    catalog);
   if (!installed) {
     const auto why = "setup: " + installed.error().message;
     return installed.is(ErrorCode::not_found) ? bad_input(why) : harness_trouble(why);

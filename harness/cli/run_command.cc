@@ -17,11 +17,15 @@
 #include "harness/inspect/cited_clauses.h"
 #include "harness/inspect/missing_facts.h"
 #include "harness/inspect/page_views.h"
+#include "harness/inspect/real_run_files.h"
 #include "harness/inspect/run_directory.h"
 #include "harness/inspect/trace_file.h"
 #include "harness/lesson/lesson_proof.h"
 #include "harness/process/process_limits.h"
 #include "harness/process/worker_pool.h"
+#include "harness/programs/disk_export.h"
+#include "harness/programs/real_host.h"
+#include "harness/run/allow_programs.h"
 #include "harness/run/determinism.h"
 #include "harness/run/failure.h"
 #include "harness/run/program_difference.h"
@@ -130,6 +134,7 @@ RunResult perform_kept_run(const Scenario& scenario, const RunRequest& request, 
     // All of a replayed journal is kept, also what a diverging replay did not reach.
     const auto* replayed = replay_unless_allowed(kept.program_journal).replay;
     files.emplace_back(program_journal_file, (replayed != nullptr ? *replayed : journal).encode());
+    add_server_log(scenario, replayed != nullptr ? *replayed : journal, files);
     return result;
   }
   auto result = check_determinism ? run_twice(scenario, request) : run(scenario, request);
@@ -148,6 +153,25 @@ RunResult dead_run(const Scenario& scenario, const KeptRun& kept, const sim::Str
   return dead;
 }
 
+/// Creates the folder. Returns what is wrong, or an empty text.
+std::string prepare_disk_export(const Scenario& scenario, const Settings& settings) {
+  namespace fs = std::filesystem;
+  const auto& folder = settings.export_disks;
+  if (folder.empty()) return {};
+  if (!has_programs(scenario.document) || !AllowPrograms::is_active())
+    return "only real servers and programs have files, and they must run: it needs "
+           "--allow-programs";
+  std::error_code trouble;
+  const auto whole = [&trouble](const std::string& path) {
+    return (fs::weakly_canonical(fs::absolute(path, trouble), trouble) / "").string();
+  };
+  if (!settings.out.empty() && whole(folder).starts_with(whole(settings.out)))
+    return "expected a folder outside --out";
+  fs::create_directories(folder, trouble);
+  if (trouble) return format("{}: {}", folder, trouble.message());
+  return fs::is_empty(folder, trouble) ? "" : format("{}: expected a new or empty folder", folder);
+}
+
 /// As run_and_keep(); `signal` becomes the one that has interrupted it.
 int run_keep_and_tell(const Scenario& scenario, const KeptRun& kept, const Settings& settings,
                       int& signal) {
@@ -158,6 +182,8 @@ int run_keep_and_tell(const Scenario& scenario, const KeptRun& kept, const Setti
   const auto patience = arguments->patience.value_or(1h);
   if (settings.trace && settings.check_determinism)
     return bad_input("--trace writes one run, and --check-determinism runs twice: leave one out");
+  if (const auto problem = prepare_disk_export(scenario, settings); !problem.empty())
+    return bad_input("--export-disks: " + problem);
   Destination destination;
   if (const int code = destination.claim(settings.out, scenario.name); code != 0) return code;
   const GrowingFiles files(destination);
@@ -186,7 +212,14 @@ int run_keep_and_tell(const Scenario& scenario, const KeptRun& kept, const Setti
     }
     request.on_message = [&messages](const auto& message) { (*messages)->add(message); };
     std::vector<NamedFile> others;
+    Status exported;
+    std::optional<AllowPrograms> exporting;
+    if (!settings.export_disks.empty())
+      exporting.emplace([&, hosts = real_program_hosts()] {
+        return exporting_disks(hosts(), settings.export_disks, exported);
+      });
     auto result = perform_kept_run(scenario, request, kept, settings.check_determinism, others);
+    exporting.reset();
     note_change(recording, result.report);
     if (const auto closed = (*trace)->close(); !closed) return trouble_of(closed.error());
     if (const auto closed = (*messages)->close(); !closed) return trouble_of(closed.error());
@@ -199,8 +232,10 @@ int run_keep_and_tell(const Scenario& scenario, const KeptRun& kept, const Setti
       return trouble_of(read.error());
     for (auto& file : files_beside_trace(scenario, result, page)) others.push_back(std::move(file));
     if (const auto written = files.keep_with(others); !written) return trouble_of(written.error());
+    if (!exported) return trouble_of(exported.error());
+    const auto told = told_run(settings, result.report, destination.path(), scenario.catalog);
     return static_cast<char>(exit_code_of(result.report.verdict)) +
-           told_run(settings, result.report, destination.path(), scenario.catalog);
+           (wants_json(settings) ? with_environment(scenario, told) : told);
   };
   std::string payload;
   if (settings.in_process) {

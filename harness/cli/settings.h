@@ -83,6 +83,9 @@ struct Settings {
   bool no_catalogue = false;
   std::vector<std::string> samples{};
   bool learn = false;
+  std::string kafka_version{};
+  std::string debezium_version{};
+  std::string export_disks{};
 };
 
 /// Seeds A to B, both included; without an end a hunt counts up.

@@ -113,6 +113,7 @@ Result<Confirmation> confirm(const Scenario& scenario, const RealCode& code,
   }
   std::ranges::move(files_of_scenario(*real, "real.toml"), std::back_inserter(result.files));
 
+  result.environment = code.environment(real->document);
   const auto question = question_of(*fixed, translation.model.report, request, result.model.harms);
   bool is_open = judge(result, code, real->document, question);
   // Runs count in the order of their seeds, so that the number of jobs changes no result.

@@ -3,6 +3,7 @@
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -84,7 +85,8 @@ struct Confirmation {
   RunOutcome model{};
   std::vector<RunOutcome> runs{};
   std::vector<Finding> findings{};
-  std::vector<NamedFile> files{};  // model.toml and real.toml
+  std::map<std::string, std::string> environment{};  // see RealCode
+  std::vector<NamedFile> files{};                    // model.toml and real.toml
   LOGQUAKE_FIELDS(schema_version, logquake, scenario, runtime, result, reason, real, modelled,
                   changes, dropped_faults, model, runs, findings);
 };

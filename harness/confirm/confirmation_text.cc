@@ -186,7 +186,9 @@ std::string html_of(const Confirmation& confirmation) {
 }
 
 std::string json_of(const Confirmation& confirmation) {
-  return printed_json(parsed_json<OrderedJson>(json_line(confirmation)), 2) + "\n";
+  auto json = parsed_json<OrderedJson>(json_line(confirmation));
+  json["environment"] = confirmation.environment;
+  return printed_json(json, 2) + "\n";
 }
 
 std::string_view json_schema() {
@@ -201,6 +203,7 @@ std::string_view json_schema() {
     "schema_version": {"const": 1}, "logquake": {"type": "string"}, "scenario": {"type": "string"},
     "runtime": {"type": "string"}, "result": {"$ref": "#/$defs/result"}, "reason": {"type": "string"},
     "real": {"$ref": "#/$defs/texts"}, "modelled": {"$ref": "#/$defs/texts"},
+    "environment": {"type": "object", "description": "as in result.json"},
     "changes": {"$ref": "#/$defs/texts", "description": "how the real scenario differs"},
     "dropped_faults": {"$ref": "#/$defs/texts", "description": "that only a model can get"},
     "model": {"$ref": "#/$defs/outcome"}, "runs": {"type": "array", "items": {"$ref": "#/$defs/outcome"}},

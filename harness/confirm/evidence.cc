@@ -64,7 +64,8 @@ class Judge {
     if (is_harmless || !question_.only) add_real_only();
     const bool is_open = is_harmless ? conclude_harmless() : conclude_harmed();
     conclude_real_only();
-    return is_open;
+    // The real code may have a harm of its own, whatever has caused those of the models.
+    return is_open || (all_.runs.empty() && !question_.only);
   }
 
  private:

@@ -11,6 +11,7 @@
 #include "harness/document/problems.h"
 #include "harness/document/text_files.h"
 #include "harness/inspect/directory_claim.h"
+#include "harness/inspect/real_run_files.h"
 #include "harness/inspect/stored_journal.h"
 #include "sim/base/format.h"
 #include "sim/base/json_text.h"
@@ -65,6 +66,7 @@ std::set<std::string> own_names_in(const fs::path& directory) {
   if (is_stamped(json_in(directory / "result.json"))) {
     names = {"result.json", "plan.toml", "report.html", "trace.jsonl", "messages.jsonl"};
     names.emplace(program_journal_file);
+    names.emplace(server_log_file);
     const auto title = first_line_in(directory / "story.md");  // of `shrink`
     if (title.starts_with("# ") && (title.find(" violates ") != std::string::npos ||
                                     title.find(" breaks ") != std::string::npos))

@@ -21,6 +21,7 @@
 #include "harness/inspect/directory_claim.h"
 #include "harness/inspect/directory_owner.h"
 #include "harness/inspect/page_views.h"
+#include "harness/inspect/real_run_files.h"
 #include "harness/inspect/report_reader.h"
 #include "harness/inspect/stored_files.h"
 #include "harness/run/report_secrets.h"
@@ -192,7 +193,7 @@ std::vector<NamedFile> files_beside_trace(const Scenario& scenario, const RunRes
   files.emplace_back("plan.toml", secrets_of(scenario.document).hide(plan_of(result)));
   auto own = page;
   own.scenario = carried(files);
-  files.emplace_back("result.json", report::json_report(result.report));
+  files.emplace_back("result.json", with_environment(scenario, report::json_report(result.report)));
   const auto clauses = cited_clauses(result.report, scenario.catalog);
   files.emplace_back("report.html",
                      report::html_page(result.report, clauses, views_of(*scenario.kit), own));

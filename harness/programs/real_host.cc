@@ -10,7 +10,9 @@
 #include <csignal>
 #include <cstddef>
 #include <cstdint>
+#include <fstream>
 #include <functional>
+#include <iterator>
 #include <map>
 #include <memory>
 #include <optional>
@@ -22,7 +24,9 @@
 #include "harness/programs/image/image_launch.h"
 #include "harness/programs/loader_child.h"
 #include "harness/programs/loader_image.h"
+#include "harness/programs/run_alone.h"
 #include "harness/programs/start_up_snapshots.h"
+#include "harness/programs/warm_start.h"
 #include "loader/launch.h"
 #include "sim/base/format.h"
 #include "sim/base/hash.h"
@@ -66,6 +70,9 @@ class LoaderProcess final : public ProgramProcess {
         return output;
     }
   }
+
+  /// After at least one successful turn.
+  LoaderChild release() { return std::move(child_).value(); }
 
  private:
   void send(const std::vector<ProgramFrame>& frames) {
@@ -136,10 +143,65 @@ class LoaderProcess final : public ProgramProcess {
   bool is_garbled_ = false;
 };
 
+/// The warmed-up processes of one worker. Each depends only on its files, and not on any run.
+class WarmStarts {
+ public:
+  /// Puts the frame that moves the copy to its machine before `input`.
+  Result<LoaderChild> start(const ProgramLaunch& launch, LoaderInvocation invocation,
+                            const LoaderFd& volume, std::vector<ProgramFrame>& input) {
+    // A forked worker cannot wait for the processes of its parent.
+    if (std::exchange(owner_, ::getpid()) != ::getpid()) originals_.clear();
+    const auto& file = launch.mounts.at(warm_start_mount);
+    if (!originals_.contains(file)) originals_.emplace(file, warm_up(launch, file));
+    const auto& original = originals_.at(file);
+    if (!original)
+      return Error{ErrorCode::io_error, "the warm-up failed: " + original.error().message};
+    ProgramFrame relaunch{FrameKind::relaunch, 0, input.back().at, input.back().value};
+    invocation.arguments.resize(loader::command_argument);
+    for (const auto* words : {&invocation.arguments, &invocation.environment}) {
+      for (const auto& word : *words) relaunch.bytes.append(word).append(1, '\0');
+    }
+    input.insert(input.begin(), std::move(relaunch));
+    return original->fork_copy(volume, launch.seed);
+  }
+
+ private:
+  static Result<LoaderChild> warm_up(const ProgramLaunch& first, const std::string& file) {
+    constexpr std::uint32_t address = 0x0aff0001;
+    std::ifstream words(file);
+    ProgramLaunch launch{"warm-up",
+                         std::vector<std::string>(std::istream_iterator<std::string>(words), {}),
+                         first.directory,
+                         first.environment,
+                         {{"warm-up", address}}};
+    std::erase_if(launch.environment, [](const auto& each) {
+      return each.first != "PATH" && !each.first.starts_with("LOGQUAKE_");
+    });
+    const auto command = resolve_command(launch);
+    if (!command) return command.error();
+    const auto volume = create_volume();
+    if (!volume) return volume.error();
+    // It is too large for a task's stack.
+    const auto process = std::make_unique<LoaderProcess>(
+        [&](auto&) { return LoaderChild::start(invocation_for(launch, *command), *volume); },
+        SIGTERM);
+    const auto ran = run_alone(
+        *process, [](std::string_view output) { return !output.starts_with(warm_start_line); });
+    if (!ran) return ran.error();
+    auto child = process->release();
+    if (const auto stopped = child.run_to_snapshot({FrameKind::serve_copies, 0, 0, 0, 0}); !stopped)
+      return stopped.error();
+    return child;
+  }
+
+  std::map<std::string, Result<LoaderChild>> originals_;
+  pid_t owner_ = 0;
+};
+
 class RealHost final : public ProgramHost {
  public:
-  explicit RealHost(std::shared_ptr<StartUpSnapshots> start_ups)
-      : start_ups_(std::move(start_ups)) {}
+  RealHost(std::shared_ptr<StartUpSnapshots> start_ups, std::shared_ptr<WarmStarts> warm_starts)
+      : start_ups_(std::move(start_ups)), warm_starts_(std::move(warm_starts)) {}
 
   std::unique_ptr<ProgramProcess> start(const ProgramLaunch& launch) override {
     if (launch.image.empty()) return process_of(launch, SIGTERM);
@@ -177,6 +239,8 @@ class RealHost final : public ProgramHost {
     if (!volumes_.contains(launch.machine)) volumes_.emplace(launch.machine, create_volume());
     const auto& volume = volumes_.at(launch.machine);
     if (!volume) return volume.error();
+    if (launch.mounts.contains(warm_start_mount))
+      return warm_starts_->start(launch, invocation_for(launch, *command), *volume, input);
     const auto is_plain = [](const ProgramFrame& frame) {
       return frame.kind == FrameKind::quiet || frame.kind == FrameKind::go;
     };
@@ -198,6 +262,7 @@ class RealHost final : public ProgramHost {
   }
 
   std::shared_ptr<StartUpSnapshots> start_ups_;
+  std::shared_ptr<WarmStarts> warm_starts_;
   std::map<std::string, Result<LoaderFd>> volumes_;
   std::map<std::string, Result<LoaderFd>> snapshots_;
   std::map<std::string, Result<UnpackedImage>>
@@ -223,8 +288,9 @@ std::string platform_problem() {
 }  // namespace
 
 std::function<std::unique_ptr<ProgramHost>()> real_program_hosts() {
-  return [start_ups = std::make_shared<StartUpSnapshots>()] {
-    return std::make_unique<RealHost>(start_ups);
+  return [start_ups = std::make_shared<StartUpSnapshots>(),
+          warm_starts = std::make_shared<WarmStarts>()] {
+    return std::make_unique<RealHost>(start_ups, warm_starts);
   };
 }
 

@@ -110,7 +110,7 @@ std::string launch_problems(const Scenario& scenario, const std::string& file) {
   const auto* real_code = real_code_of(*scenario.catalog);
   if (has_real_servers(scenario.document) && real_code != nullptr) {
     const auto* table = runs_real_code(scenario.document, "cluster") ? "cluster" : "connect";
-    if (const auto problem = real_code->problem(); !problem.empty())
+    if (const auto problem = real_code->problem(scenario.document); !problem.empty())
       problems.add(runtime_of(scenario.document, table)->place, problem);
   }
   return problems.to_text();

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -29,6 +30,9 @@ class RealCode {
   struct Installation {
     std::string home;  // the user's own copy; empty: fetch the pinned one
     std::function<void(const std::string&)> progress;
+    // With either, the default installation stays as it is.
+    std::string version{};  // with `home`, any name
+    std::string connectors_version{};
   };
 
   virtual ~RealCode() = default;
@@ -36,7 +40,11 @@ class RealCode {
   virtual Result<std::string> install(const Installation& request,
                                       const Catalog& catalog) const = 0;
   /// Why the real code cannot start on this computer; empty if it can.
-  virtual std::string problem() const = 0;
+  virtual std::string problem(const Value& document) const = 0;
+  /// The versions and the processor on which real runs of `document` depend.
+  virtual std::map<std::string, std::string> environment(const Value& /*document*/) const {
+    return {};
+  }
   /// Runs the models. `scenario` must have nothing left to draw: see concrete().
   virtual RealTranslation translate(const Scenario& scenario, std::uint64_t seed) const = 0;
   /// The part that causes the harm: "brokers", "clients", "database".

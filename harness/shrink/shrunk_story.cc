@@ -7,6 +7,7 @@
 #include "harness/document/text_files.h"
 #include "harness/inspect/cited_clauses.h"
 #include "harness/inspect/page_views.h"
+#include "harness/inspect/real_run_files.h"
 #include "harness/inspect/run_difference.h"
 #include "harness/run/journaled_run.h"
 #include "harness/run/program_difference.h"
@@ -275,6 +276,7 @@ std::vector<NamedFile> files_of_shrunk(const Shrunk& shrunk, const Catalog& cata
           annotated_toml(shrunk.scenario, failure_in(result.report, shrunk), result.report.name);
   }
   if (runs_programs) files.emplace_back(program_journal_file, journal.encode());
+  add_server_log(shrunk.scenario, journal, files);
   files.emplace_back("story.md", story_of(shrunk, result.report, passing));
   return files;
 }

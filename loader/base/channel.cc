@@ -73,7 +73,8 @@ void receive_turn() {
     channel.payload.resize(header.size);
     read_from_simulator(channel.payload.data(), header.size);
     machine.now = std::max(machine.now, header.at + initial_uptime);
-    if (header.kind == FrameKind::go) header.value -= initial_uptime;
+    if (header.kind == FrameKind::go || header.kind == FrameKind::relaunch)
+      header.value -= initial_uptime;
     if (header.kind == FrameKind::quiet) {
       channel.quiet_until = header.value;
     } else {

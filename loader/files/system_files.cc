@@ -172,6 +172,10 @@ std::string create_system_files(std::string_view mounts, std::string_view workin
   return ensure_directory(working_directory).path;
 }
 
+void add_memory_file(std::string_view path, std::string_view text) {
+  add_system_file({path, text});
+}
+
 Inode* expose_host_file(Inode& directory, const std::string& path) {
   auto* inode = stand_in_for(path);
   return inode && directory.set_entry(base_name(path), inode) == 0 ? inode : nullptr;

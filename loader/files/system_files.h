@@ -14,4 +14,7 @@ std::string create_system_files(std::string_view mounts, std::string_view workin
 /// Shows the host's file of that path in a directory that hides the host's. Null if there is none.
 Inode* expose_host_file(Inode& directory, const std::string& path);
 
+/// A file that no fault touches, until the next start.
+void add_memory_file(std::string_view path, std::string_view text);
+
 }  // namespace logquake::loader

@@ -8,13 +8,25 @@
 #include <cstdint>
 
 #include "loader/base/host.h"
+#include "loader/files/file.h"
 #include "loader/files/volume.h"
 #include "loader/launch.h"
 #include "loader/process/address_space.h"
 #include "loader/process/filter.h"
+#include "loader/process/processes.h"
 #include "loader/threads/scheduler.h"
 
 namespace logquake::loader {
+
+void release_volume() {
+  own_space().mappings.clear();
+  const long null = open_device(Device::null, O_RDWR);
+  auto& descriptors = own_process().descriptors;
+  for (int fd = 0; fd < std::ssize(descriptors); ++fd) {
+    if (const auto* file = description_as<File>(fd); file && file->inode())
+      descriptors[fd].description = descriptors[null].description;
+  }
+}
 
 void serve_copies() {
   const std::int32_t ready = 0;

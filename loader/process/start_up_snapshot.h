@@ -6,4 +6,7 @@ namespace logquake::loader {
 /// Waits for requests of the simulator, and returns in a copy for each. The copy has the request's channel, volume and seed.
 void serve_copies();
 
+/// Lets go of the machine's files, so that a copy can mount others. What is open becomes /dev/null.
+void release_volume();
+
 }  // namespace logquake::loader

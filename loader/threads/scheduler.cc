@@ -31,6 +31,16 @@ std::uint64_t calls_per_switch = 1;
 long free_calls_in_a_row = 0;
 std::vector<Thread*> runnable;
 
+long limited_call_time = 0;
+long busy_until = 0;  // when a machine at the limited rate would have made all calls so far
+
+// Retries without a back-off block between their calls, so they do not count as polling.
+void keep_to_call_rate() {
+  constexpr long burst = second;
+  busy_until = std::max(busy_until, machine.now) + limited_call_time;
+  machine.now = std::max(machine.now, busy_until - burst);
+}
+
 // Fills `runnable`, and returns the earliest deadline that is not over.
 long collect_runnable() {
   long next_deadline = Timer::expire_due();
@@ -91,6 +101,10 @@ void seed_machine(std::uint64_t seed) {
   calls_per_switch = rates[schedule_random.next() % rates.size()];
 }
 
+void limit_call_rate(long calls_per_second) {
+  limited_call_time = calls_per_second > 0 ? second / calls_per_second : 0;
+}
+
 void attempt_call() {
   const auto& in = current->registers;
   const long result = dispatch(
@@ -105,6 +119,7 @@ void schedule() {
 
   machine.cpu_time += microsecond;
   machine.now += ++current->calls_without_rest < polling_calls ? microsecond : polling_call_time;
+  keep_to_call_rate();
   limit_turn();
   if (can_continue && current->calls_without_rest % calls_per_time_slice != 0 &&
       schedule_random.next() % calls_per_switch != 0)

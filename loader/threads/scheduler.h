@@ -76,6 +76,9 @@ inline std::span<char> live_vector_registers;
 /// Seeds the schedule, and the program's random bytes.
 void seed_machine(std::uint64_t seed);
 
+/// After a burst, calls take so long that the machine makes at most that many a second. Zero: no limit.
+void limit_call_rate(long calls_per_second);
+
 /// Tries the system call in the registers of the current thread.
 void attempt_call();
 

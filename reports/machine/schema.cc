@@ -28,6 +28,7 @@ constexpr std::string_view result_schema = R"json({
     "stop": {"type": "string", "description": "why the run ended"},
     "doubts": {"type": "array", "items": {"type": "string"},
                "description": "why a run without violations is inconclusive (verdict unknown)"},
+    "environment": {"type": "object", "description": "of real servers: kafka, connectors, java, processor and start"},
     "doubt_kinds": {"type": "array", "description": "one for each of the doubts",
                     "items": {"enum": ["no-work", "not-checked", "unexplained", "inconsistent"]}},
     "causes": {"type": "array", "description": "the cause of each finding, and how it is known", "items": {

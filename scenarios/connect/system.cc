@@ -96,6 +96,8 @@ std::vector<Choice> connect_keys() {
                     "which the config topic later lost"),
         text_key("runtime", "model",
                  "\"real\" runs Kafka's own workers and real connectors; see `logquake setup`"),
+        text_key("debezium_release", "",
+                 "real workers and `confirm`: a release of `setup --debezium-version`"),
         {"plugins", "a list of texts", "",
          "real workers: folders for `plugin.path`, besides the connectors that `setup` fetched"}}},
       {"connector",

@@ -142,8 +142,10 @@ std::vector<Choice> cluster_keys() {
         {"placement", "a list of tables", "",
          "real brokers: topics to create first, each with `topic`, `replicas` (a list of broker "
          "ids for each partition) and `configs`"},
-        text_key("log_level", "error",
-                 "real brokers and workers: \"error\", \"warn\", \"info\" or \"debug\"")}},
+        text_key("release", "", "real servers and `confirm`: a Kafka of `setup --kafka-version`"),
+        text_key(
+            "log_level", "error",
+            "real servers' lines in the timeline: \"error\", \"warn\", \"info\" or \"debug\"")}},
       {"broker",
        "[[broker]]: settings of a single broker",
        {number_key("id", 1, most_brokers, "its position in the file", "the broker id"),

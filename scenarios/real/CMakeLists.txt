@@ -2,6 +2,7 @@
 logquake_library(real_servers
   SOURCES
     fault_translation.cc
+    fetch_jars.cc
     harm_origins.cc
     install.cc
     ledger/commit_positions.cc
@@ -20,6 +21,7 @@ logquake_library(real_servers
     views/group_progress.cc
     views/broker_faults.cc
     world/broker_port.cc
+    world/broker_messages.cc
     world/observer.cc
     world/placed_servers.cc
     world/real_servers.cc
@@ -30,6 +32,7 @@ logquake_library(real_servers
   PRIVATE logquake::programs logquake::queue_system logquake::user_programs)
 logquake_embed(logquake_real_servers pinned-jars.txt pinned_jars_text)
 logquake_embed(logquake_real_servers class-training.toml class_training_toml)
+logquake_embed(logquake_real_servers WarmKafka.java warm_kafka_java)
 
 logquake_test(user_programs
   SOURCES confirm_test.cc read_back_test.cc

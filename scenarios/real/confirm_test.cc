@@ -150,7 +150,7 @@ class OtherSettings : public RealCode {
  public:
   explicit OtherSettings(Value document) : document_(std::move(document)) {}
   Result<std::string> install(const Installation&, const Catalog&) const override { return {""}; }
-  std::string problem() const override { return {}; }
+  std::string problem(const Value&) const override { return {}; }
   RealTranslation translate(const Scenario& scenario, std::uint64_t seed) const override {
     return {run(scenario, {.seed = seed}), document_, "<Kafka>", {"brokers"}};
   }

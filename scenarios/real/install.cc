@@ -1,5 +1,7 @@
 #include "scenarios/real/install.h"
 
+#include <fcntl.h>
+#include <sys/file.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -11,8 +13,9 @@
 #include <utility>
 
 #include "harness/document/document.h"
+#include "harness/programs/loader_child.h"
 #include "harness/programs/real_host.h"
-#include "harness/run/replay_command.h"
+#include "scenarios/real/fetch_jars.h"
 #include "scenarios/real/plan/installed_code.h"
 #include "scenarios/user_programs/facts.h"
 #include "sim/base/format.h"
@@ -20,7 +23,7 @@
 
 namespace logquake::scenario {
 
-extern const std::string_view pinned_jars_text;
+extern const std::string_view warm_kafka_java;
 extern const std::string_view class_training_toml;
 
 namespace real {
@@ -34,25 +37,18 @@ constexpr std::string_view java_options =
     "-Djava.net.preferIPv4Stack=true -Dorg.jboss.logging.provider=slf4j "
     "-Dlog4j2.loggerContextFactory=org.apache.logging.log4j.simple.SimpleLoggerContextFactory";
 
+// For the Log4j 1 of Kafka 3: the same lines at the same level.
+constexpr std::string_view log4j_1_settings = R"(log4j.rootLogger=${log4j2.simplelogLevel}, stderr
+log4j.appender.stderr=org.apache.log4j.ConsoleAppender
+log4j.appender.stderr.target=System.err
+log4j.appender.stderr.layout=org.apache.log4j.PatternLayout
+log4j.appender.stderr.layout.ConversionPattern=%p %c{1} %m%n
+)";
+
+// The release under which a new installation is tried, while runs still use the old one.
+constexpr const char* unfinished_release = "unfinished";
+
 Error missing(std::string message) { return {ErrorCode::not_found, std::move(message)}; }
-
-std::string text_in(const fs::path& file) {
-  std::ostringstream text;
-  text << std::ifstream(file).rdbuf();
-  return std::move(text).str();
-}
-
-/// Runs a shell command in that folder. Returns its output; an error has the output's last lines.
-Result<std::string> run_in(const fs::path& folder, const std::string& command) {
-  const auto line = format("cd {} && {} >output.txt 2>&1", shell_quoted(folder.string()), command);
-  // NOLINTNEXTLINE(cert-env33-c,concurrency-mt-unsafe): fixed commands, and one thread
-  const int status = std::system(line.c_str());
-  auto output = text_in(folder / "output.txt");
-  fs::remove(folder / "output.txt");
-  if (status == 0) return output;
-  constexpr std::size_t most = 1500;
-  return Error{ErrorCode::io_error, output.substr(0, most)};
-}
 
 Status link_java(const fs::path& folder) {
   const char* home = std::getenv("JAVA_HOME");
@@ -71,55 +67,6 @@ Status link_java(const fs::path& folder) {
       17)
     return missing(
         format("Kafka needs Java 17 or later, and {} is older; set JAVA_HOME", java.string()));
-  return {};
-}
-
-// Maven does the download, so that the user's mirror and proxy apply.
-Status fetch_pinned_jars(const fs::path& folder) {
-  if (!run_in(folder, "command -v mvn"))
-    return missing(
-        "fetching Kafka needs Maven (mvn); install it, or name a Kafka installation with "
-        "--kafka-home");
-  std::string items;
-  std::string checksums;
-  std::istringstream lines{std::string(pinned_jars_text)};
-  for (std::string line; std::getline(lines, line);) {
-    std::string into, group, artifact, version, checksum;
-    if (line.starts_with('#') ||
-        !(std::istringstream(line) >> into >> group >> artifact >> version >> checksum))
-      continue;
-    items += format(
-        "<artifactItem><groupId>{}</groupId><artifactId>{}</artifactId><version>{}</version>"
-        "<outputDirectory>{}</outputDirectory></artifactItem>\n",
-        group, artifact, version, into);
-    checksums += format("{}  {}/{}-{}.jar\n", checksum, into, artifact, version);
-  }
-  std::ofstream(folder / "pom.xml") << format(
-      "<project><modelVersion>4.0.0</modelVersion><groupId>logquake</"
-      "groupId><artifactId>real-kafka</artifactId>"
-      "<version>1</version><packaging>pom</"
-      "packaging><build><plugins><plugin><artifactId>maven-dependency-plugin</artifactId>"
-      "<version>3.6.1</version><configuration><artifactItems>\n{}</artifactItems></configuration></"
-      "plugin></plugins></build></project>\n",
-      items);
-  std::ofstream(folder / "SHA256SUMS") << checksums;
-  if (const auto fetched = run_in(folder, "mvn --batch-mode --quiet dependency:copy"); !fetched)
-    return missing("Maven could not fetch the jars:\n" + fetched.error().message);
-  if (const auto checked = run_in(folder, "sha256sum --check --quiet SHA256SUMS"); !checked)
-    return Error{ErrorCode::corrupt,
-                 "a fetched jar is not the pinned one, so nothing was installed:\n" +
-                     checked.error().message};
-  return {};
-}
-
-Status copy_jars(const fs::path& home, const fs::path& folder) {
-  fs::create_directories(folder / "libs");
-  fs::create_directories(folder / "plugins");
-  std::error_code ignored;
-  for (const auto& entry : fs::directory_iterator(home / "libs", ignored)) {
-    if (entry.path().extension() == ".jar")
-      fs::copy_file(entry, folder / "libs" / entry.path().filename());
-  }
   return {};
 }
 
@@ -143,13 +90,33 @@ std::string class_path_in(const fs::path& folder) {
   return joined({jars.begin(), jars.end()}, ":");
 }
 
-/// Runs a broker and a worker in the simulation, which also proves that they can, and lists the classes that they load.
-Result<std::string> loaded_classes(const Catalog& catalog) {
+bool is_at_least(const std::string& version, std::pair<int, int> least) {
+  std::pair found(0, 0);
+  char dot = 0;
+  std::istringstream(version) >> found.first >> dot >> found.second;
+  return found >= least;
+}
+
+std::string connectors_in_folder(const fs::path& folder) {
+  const auto source = version_in(folder / "plugins/debezium", "debezium-api");
+  const auto sink = version_in(folder / "plugins/debezium-jdbc", "debezium-connector-jdbc");
+  return source.empty()
+             ? ""
+             : format("Debezium {}{}{}", source, sink.empty() ? "" : " and its JDBC sink ", sink);
+}
+
+/// Runs the new servers in the simulation, which proves that they can. Returns the classes that they list.
+Result<std::string> trial_run(const Catalog& catalog, bool is_kafka_3, bool with_connect) {
   Problems problems("class-training.toml");
-  auto document = parse_document(class_training_toml, problems);
-  const auto scenario =
-      document ? read_scenario(std::move(*document), "class-training", catalog, {}, problems)
-               : std::nullopt;
+  auto document = parse_document(class_training_toml, problems).value();
+  auto& cluster = *document.find("cluster");
+  cluster.set("release", Value::of_text(unfinished_release));
+  if (is_kafka_3) cluster.set("version", Value::of_text("3.7"));
+  if (!with_connect) {
+    document.remove("connect");
+    document.find("workload")->elements().pop_back();
+  }
+  const auto scenario = read_scenario(std::move(document), "class-training", catalog, {}, problems);
   if (!scenario) return missing(problems.to_text());
   std::set<std::string> seen;
   std::string list;
@@ -170,32 +137,31 @@ Result<std::string> loaded_classes(const Catalog& catalog) {
   return list;
 }
 
-Result<std::string> install_into(const fs::path& folder, const RealCode::Installation& request,
-                                 const Catalog& catalog) {
-  if (const auto linked = link_java(folder); !linked) return linked.error();
-  request.progress(request.home.empty() ? "Fetching Kafka and Debezium with Maven"
-                                        : "Copying the jars of " + request.home);
-  if (const auto got =
-          request.home.empty() ? fetch_pinned_jars(folder) : copy_jars(request.home, folder);
-      !got)
-    return got.error();
-  const auto kafka = version_in(folder / "libs", "kafka-server");
-  if (!kafka.starts_with("4."))
-    return missing(format(
-        "--kafka-home: expected a folder whose libs has the jars of Kafka 4, found {}",
-        kafka.empty() ? "no kafka-server jar in " + request.home + "/libs" : "Kafka " + kafka));
-  const auto source = version_in(folder / "plugins/debezium", "debezium-connector-mysql");
-  const auto connectors =
-      source.empty()
-          ? ""
-          : format("Debezium {} and its JDBC sink {}", source,
-                   version_in(folder / "plugins/debezium-jdbc", "debezium-connector-jdbc"));
+Status compile_warm_start(const fs::path& folder) {
+  std::ofstream(folder / "WarmKafka.java") << warm_kafka_java;
+  const auto java = format("./{} -XX:TieredStopAtLevel=1 -m", java_link);
+  auto done = run_in(
+      folder,
+      format("{} jdk.compiler/com.sun.tools.javac.Main -proc:none -d warm -cp {} WarmKafka.java",
+             java, class_path_in(folder)));
+  if (done)
+    done =
+        run_in(folder, java + " jdk.jartool/sun.tools.jar.Main cf libs/warm-kafka.jar -C warm .");
+  return done ? Status() : Status(done.error());
+}
 
+Status prepare_quick_starts(const fs::path& folder, bool is_kafka_3,
+                            const RealCode::Installation& request, const Catalog& catalog) {
+  auto warm = compile_warm_start(folder);
+  auto options = format("{} -cp {}\n", java_options, class_path_in(folder));
+  if (is_kafka_3) {
+    std::ofstream(folder / kafka_3_file) << log4j_1_settings;
+    options += format("-Dlog4j.configuration=file:{}\n", kafka_3_file);
+  }
   request.progress(
       "Running a broker and a Connect worker once, to archive the classes that they load");
-  const auto options = format("{} -cp {}\n", java_options, class_path_in(folder));
   std::ofstream(folder / java_options_file) << options << "-XX:DumpLoadedClassList=/dev/stdout\n";
-  const auto classes = loaded_classes(catalog);
+  const auto classes = trial_run(catalog, is_kafka_3, true);
   if (!classes) return classes.error();
   std::ofstream(folder / "classes.txt") << *classes;
   std::ofstream(folder / java_options_file) << options << "-XX:SharedArchiveFile=classes.jsa\n";
@@ -204,33 +170,125 @@ Result<std::string> install_into(const fs::path& folder, const RealCode::Install
                                 java_link, java_options_file));
       !dumped)
     return missing("Java could not write the class archive:\n" + dumped.error().message);
+  if (warm) {
+    std::ofstream(folder / warm_start_file) << format(
+        "./{} @{} -Xmx384m -Dlog4j2.simplelogLevel=info --add-opens "
+        "java.base/java.util.concurrent=ALL-UNNAMED WarmKafka\n",
+        java_link, java_options_file);
+    if (const auto tried = trial_run(catalog, is_kafka_3, false); !tried) warm = tried.error();
+  }
+  if (!warm) {
+    fs::remove(folder / warm_start_file);
+    request.progress(
+        "Brokers will start cold, which is slower. Warm starts need a JDK, and failed with: " +
+        warm.error().message);
+  }
+  return {};
+}
+
+Status install_kafka(const fs::path& folder, const RealCode::Installation& request,
+                     const Catalog& catalog) {
+  if (auto linked = link_java(folder); !linked) return linked;
+  const auto& version = request.version;
+  request.progress(request.home.empty() ? format("Fetching Kafka {} with Maven",
+                                                 version.empty() ? "and Debezium" : version)
+                                        : "Copying the jars of " + request.home);
+  fs::create_directory(folder / "plugins");
+  if (auto got = !request.home.empty() ? copy_jars(request.home, folder)
+                 : version.empty()     ? fetch_pinned_jars(folder)
+                                       : fetch_kafka(folder, version);
+      !got)
+    return got;
+  const auto kafka = version_in(folder / "libs", "kafka-server");
+  if (!is_at_least(kafka, {3, 7}))
+    return missing(format(
+        "--kafka-home: expected a folder whose libs has the jars of Kafka 3.7 or later, found {}",
+        kafka.empty() ? "no kafka-server jar in " + request.home + "/libs" : "Kafka " + kafka));
+  return prepare_quick_starts(folder, kafka.starts_with("3."), request, catalog);
+}
+
+Status install_debezium(const fs::path& folder, const RealCode::Installation& request) {
+  request.progress(format("Fetching Debezium {} with Maven", request.connectors_version));
+  // A repository may lack some connectors of a release.
+  for (const auto* connector : {"postgres", "mysql", "mariadb", "jdbc"}) {
+    if (const auto fetched = fetch_debezium(folder, connector, request.connectors_version);
+        !fetched)
+      request.progress(
+          format("Leaving out the {} connector. {}", connector, fetched.error().message));
+  }
+  if (connectors_in_folder(folder).empty())
+    return missing("no source connector of that release could be fetched");
+  return {};
+}
+
+/// Fills a new folder, which replaces `target` only when it is complete.
+Result<std::string> install_as(const fs::path& target,
+                               const std::function<Status(const fs::path&)>& fill) {
+  const auto folder = release_folder("kafka", unfinished_release);
+  fs::remove_all(folder);
+  fs::create_directory(folder);
+  if (const auto filled = fill(folder); !filled) {
+    fs::remove_all(folder);
+    return filled.error();
+  }
+  const auto kafka = version_in(folder / "libs", "kafka-server");
+  const auto connectors = connectors_in_folder(folder);
   if (!(std::ofstream(folder / versions_file)
         << format("kafka={}\nconnectors={}\n", kafka, connectors) << std::flush))
     return Error{ErrorCode::io_error, format("cannot write to {}", folder.string())};
-  return format("Kafka {}{}{}", kafka, connectors.empty() ? "" : ", ", connectors);
+  const auto previous = target.string() + ".previous";
+  if (fs::exists(target / versions_file)) {
+    fs::remove_all(previous);
+    fs::rename(target, previous);
+  }
+  fs::remove_all(target);
+  fs::rename(folder, target);
+  fs::remove_all(previous);
+  return format("Installed {}{}{} in {}", kafka.empty() ? "" : "Kafka " + kafka,
+                kafka.empty() || connectors.empty() ? "" : ", ", connectors, target.string());
+}
+
+std::string version_problem(const RealCode::Installation& request) {
+  const auto is_release = [](const std::string& version, std::pair<int, int> least) {
+    return version.empty() || (Releases::is_name(version) && is_at_least(version, least) &&
+                               std::ranges::count(version, '.') >= 2);
+  };
+  if (!is_release(request.connectors_version, {2, 7}))
+    return "--debezium-version: expected a release from 2.7 on, such as 2.7.4";
+  if (request.home.empty())
+    return is_release(request.version, {3, 7})
+               ? ""
+               : "--kafka-version: expected a release from 3.7 on, such as 4.2.1";
+  return Releases::is_name(request.version) && request.version != unfinished_release
+             ? ""
+             : "--kafka-version: expected a name such as 4.3.1-patched";
 }
 
 }  // namespace
 
 Result<std::string> install(const RealCode::Installation& request, const Catalog& catalog) {
+  if (const auto problem = version_problem(request); !problem.empty()) return missing(problem);
   if (const auto problem = launch_problem({"setup", {"sh"}, "/"}); !problem.empty())
     return missing(problem);
-  const auto folder = InstalledCode::find().folder;
-  const auto previous = folder.string() + ".previous";
   try {
-    fs::create_directories(folder.parent_path());
-    // Runs name this folder, so the new jars are tried in it, and the old ones wait beside it.
-    if (fs::exists(folder / versions_file)) {
-      fs::remove_all(previous);
-      fs::rename(folder, previous);
+    const auto cache = release_folder({}, {}).parent_path();
+    fs::create_directories(cache);
+    const LoaderFd lock(::open((cache / "setup.lock").c_str(), O_CREAT | O_RDWR, 0644));
+    ::fcntl(lock.get(), F_SETFD, 0);  // a Maven that outlives a killed `setup` keeps the lock
+    if (::flock(lock.get(), LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
+      request.progress("Waiting for another `logquake setup`");
+      ::flock(lock.get(), LOCK_EX);
     }
-    fs::remove_all(folder);
-    fs::create_directory(folder);
-    const auto installed = install_into(folder, request, catalog);
-    fs::remove_all(installed ? fs::path(previous) : folder);
-    if (fs::exists(previous)) fs::rename(previous, folder);
-    if (!installed) return installed.error();
-    return format("Installed {} in {}", *installed, folder.string());
+    if (const auto& version = request.connectors_version; !version.empty()) {
+      auto installed =
+          install_as(release_folder("debezium", version.substr(0, version.find(".Final"))),
+                     [&](const fs::path& folder) { return install_debezium(folder, request); });
+      if (!installed || (request.version.empty() && request.home.empty())) return installed;
+      request.progress(*installed);
+    }
+    return install_as(release_folder("kafka", request.version), [&](const fs::path& folder) {
+      return install_kafka(folder, request, catalog);
+    });
   } catch (const fs::filesystem_error& trouble) {
     return Error{ErrorCode::io_error,
                  format("{}: {}", trouble.path1().string(), trouble.code().message())};

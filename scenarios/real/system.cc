@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "harness/scenario/real_servers.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/platform/real_servers_system.h"
 #include "scenarios/platform/world/server_runtime.h"
@@ -14,6 +15,7 @@
 #include "scenarios/real/ledger/outside_ledger.h"
 #include "scenarios/real/plan/installed_code.h"
 #include "scenarios/real/translation.h"
+#include "scenarios/real/world/broker_messages.h"
 #include "scenarios/real/world/placed_servers.h"
 #include "scenarios/real/world/real_world.h"
 #include "scenarios/real/world/recovery_watch.h"
@@ -86,9 +88,25 @@ class RealKafka : public RealCode {
   Result<std::string> install(const Installation& request, const Catalog& catalog) const override {
     return real::install(request, catalog);
   }
-  std::string problem() const override { return real::InstalledCode::find().problem(); }
+  std::string problem(const Value& document) const override {
+    const auto installed = real::InstalledCode::find(real::Releases::of(document));
+    const auto* cluster = document.find("cluster");
+    const auto* version = cluster == nullptr ? nullptr : cluster->find("version");
+    if (installed.kafka.starts_with("3.") && version != nullptr && version->text() != "3.7")
+      return format(
+          "Kafka {} lacks the features of cluster.version {}: expected version = \"3.7\" and "
+          "quorum = \"kraft\", which later releases run too",
+          installed.kafka, version->text());
+    return installed.problem();
+  }
+  std::map<std::string, std::string> environment(const Value& document) const override {
+    auto all = real::InstalledCode::find(real::Releases::of(document)).environment();
+    if (!runs_real_code(document, "connect")) all.erase("connectors");
+    return all;
+  }
   RealTranslation translate(const Scenario& scenario, std::uint64_t seed) const override {
-    return real::translate(scenario, seed, real::InstalledCode::find());
+    return real::translate(scenario, seed,
+                           real::InstalledCode::find(real::Releases::of(scenario.document)));
   }
   std::string component_of(const Symptom& harm) const override { return real::component_of(harm); }
   std::string why_unobservable(const Value& document, const Symptom& harm) const override {
@@ -118,6 +136,7 @@ System real_servers_system() {
           .actions = {{std::string(real::unregister_broker_action),
                        "argument: a real broker that is down, or `crashed`; the controller drops "
                        "it at once, without waiting for its session to expire"}},
+          .title_of = real::title_of_broker_message,
           .import_configuration = real::resolve_plugin_paths};
 }
 

@@ -135,8 +135,9 @@ std::string for_installed_debezium(const PlacedConnector& connector, RealTransla
       config.erase(name);
     note("MariaDbConnector in place of MySqlConnector, because the simulated server is MariaDB");
   }
-  if (auto entry = config.extract("table.name.format"))
-    config["collection.name.format"] = entry.mapped();
+  // Each release reads one of the two.
+  if (config.contains("table.name.format"))
+    config["collection.name.format"] = config.at("table.name.format");
   connect::Json settings = connect::Json::Object();
   for (const auto& [name, value] : config) settings.set(name, value);
   connect::Json request = connect::Json::Object();
@@ -148,7 +149,7 @@ std::string for_installed_debezium(const PlacedConnector& connector, RealTransla
 /// Why Connect has to stay a model; empty if it can be real.
 std::string why_connect_is_modelled(const KafkaPlan& plan, const PlannedConnectors& connectors,
                                     const InstalledCode& installed) {
-  if (installed.connectors.empty()) return "`logquake setup --kafka-home` installs no connectors";
+  if (installed.connectors.empty()) return "Debezium is not installed";
   if (plan.cluster.has_schema_registry) return "Confluent's Avro converter is not installed";
   for (const auto* list : {&connectors.declared, &connectors.typed}) {
     for (const auto& connector : *list) {

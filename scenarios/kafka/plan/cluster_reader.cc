@@ -55,7 +55,7 @@ void read_cluster(TableReader& root, KafkaPlan& plan) {
   read_zookeeper(*table, cluster);
   cluster.brokers = static_cast<int>(table->integer("brokers", 3, 1, most_brokers));
   read_racks(*table, plan);
-  for (const auto* key : {"runtime", "placement", "log_level"})
+  for (const auto* key : {"runtime", "placement", "log_level", "release"})
     table->know(key);                                   // read by scenarios/real
   static_cast<void>(table->boolean("assumed", false));  // read by scenarios/platform
   plan.sends_bytes = table->boolean("as_bytes", false);

@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "harness/programs/warm_start.h"
 #include "models/connect/data/json.h"
 #include "models/connect/worker/worker.h"
 #include "models/protocol/controller_ids.h"
@@ -45,23 +46,26 @@ std::string properties_file(const Settings& settings) {
   return text;
 }
 
+// Logging takes simulated time, so servers always log, and the timeline leaves lines out.
 std::string java_command(const RealPlan& real, std::string_view heap) {
   return format("./{} @{} -Xmx{} -Dlog4j2.simplelogLevel={}", java_link, java_options_file, heap,
-                real.log_level);
+                real.replays_old_journal || real.log_level == "debug" ? real.log_level : "info");
 }
 
-ProgramPlan server_program(const std::string& machine, const Settings& settings,
-                           const std::string& script) {
+ProgramPlan server_program(const RealPlan& real, const std::string& machine,
+                           const Settings& settings, const std::string& script) {
   ProgramPlan program;
   program.name = topic_part(machine);
   program.machines = {machine};
   program.command = {
       "sh", "-c",
       format("printf %s \"${}\" >/tmp/server.properties\n{}", properties_variable, script)};
-  program.directory = InstalledCode::find().folder.string();
+  program.directory = InstalledCode::find(real.releases).folder.string();
   // A run must not depend on the PATH of whoever starts it.
   program.environment = {{"PATH", "/usr/bin:/bin"},
                          {properties_variable, properties_file(settings)}};
+  // About what one real core does. Kafka retries some requests without any back-off.
+  if (!real.replays_old_journal) program.environment["LOGQUAKE_CALLS_PER_SECOND"] = "30000";
   return program;
 }
 
@@ -104,15 +108,35 @@ ProgramPlan kafka_program(const RealPlan& real, const KafkaPlan& plan, kafka::Br
   // StorageTool does not sync bootstrap.checkpoint, and a node cannot start without it. On a real
   // machine it was written long before the faults.
   const auto& features = cluster.release.features;
-  return server_program(
-      machine, settings,
+  const auto levels =
+      format("--feature transaction.version={} --feature eligible.leader.replicas.version={}",
+             features.transaction_version, features.eligible_leader_replicas ? 1 : 0);
+  auto program = server_program(
+      real, machine, settings,
       format("test -e /data/logs/meta.properties || {{ {0} kafka.tools.StorageTool format "
-             "--cluster-id bG9ncXVha2UtY2x1c3RlcQ --config /tmp/server.properties --feature "
-             "transaction.version={1} --feature eligible.leader.replicas.version={2} >/dev/null && "
-             "sync; }}\n"
+             "--cluster-id bG9ncXVha2UtY2x1c3RlcQ --config /tmp/server.properties {1} >/dev/null "
+             "&& sync; }}\n"
              "exec {0} kafka.Kafka /tmp/server.properties",
-             java_command(real, "384m"), features.transaction_version,
-             features.eligible_leader_replicas ? 1 : 0));
+             java_command(real, "384m"),
+             real.replays_old_journal ? levels
+                                      : format("$(test -e {} || echo $FEATURES)", kafka_3_file)));
+  if (!real.replays_old_journal) program.environment["FEATURES"] = levels;
+  const auto warm_start = std::filesystem::path(program.directory) / warm_start_file;
+  if (std::error_code ignored; real.log_level != "debug" && exists(warm_start, ignored))
+    program.mounts[warm_start_mount] = warm_start;
+  return program;
+}
+
+/// Adds the plugins of the chosen releases, which are in several installations. Returns their `plugin.path`.
+std::string mount_plugins(const Releases& releases, std::map<std::string, std::string>& mounts) {
+  const auto installed = InstalledCode::find(releases);
+  for (const auto& plugin : {InstalledCode::find({}).folder / "plugins/file",
+                             installed.connectors_folder / "plugins/debezium",
+                             installed.connectors_folder / "plugins/debezium-jdbc"}) {
+    if (std::error_code ignored; exists(plugin, ignored))
+      mounts["/run/plugins" / plugin.filename()] = plugin;
+  }
+  return "/run/plugins";
 }
 
 }  // namespace
@@ -148,12 +172,15 @@ std::vector<ProgramPlan> worker_programs(const RealPlan& real, const KafkaPlan& 
     if (name.ends_with("bootstrap.servers")) value = addresses_text(cluster.bootstrap_servers());
   }
   std::map<std::string, std::string> mounts;
-  settings["plugin.path"] = "plugins";
+  std::string own_plugins;
   for (const auto& folder : real.plugins) {
     const auto inside = format("/opt/plugins-{}", mounts.size() + 1);
     mounts[inside] = folder;
-    settings["plugin.path"] += "," + inside;
+    own_plugins += "," + inside;
   }
+  const bool is_default = real.releases.kafka.empty() && real.releases.debezium.empty();
+  settings["plugin.path"] =
+      (is_default ? "plugins" : mount_plugins(real.releases, mounts)) + own_plugins;
   // Scanning every class takes many seconds, and only older plugins need it.
   if (real.plugins.empty()) settings["plugin.discovery"] = "service_load";
 
@@ -175,7 +202,7 @@ std::vector<ProgramPlan> worker_programs(const RealPlan& real, const KafkaPlan& 
   std::vector<ProgramPlan> programs;
   for (const auto& machine : cluster.connect_nodes()) {
     settings["listeners"] = format("http://{}:{}", machine, cluster.connect_address().port);
-    auto& program = programs.emplace_back(server_program(machine, settings, script));
+    auto& program = programs.emplace_back(server_program(real, machine, settings, script));
     program.environment.insert(variables.begin(), variables.end());
     program.mounts = mounts;
     for (const auto& server : plan.cluster.databases) {

@@ -35,6 +35,13 @@ PlacedTopic read_placed_topic(TableReader& table, int brokers) {
   return placed;
 }
 
+void check_release(TableReader& table, std::string_view key) {
+  if (!Releases::is_name(table.text(key, "")))
+    table.fail(key,
+               "expected a release that `logquake setup` has installed, in letters, digits, dots "
+               "and hyphens");
+}
+
 void notice_unused(TableReader& table, std::string_view key) {
   if (table.has(key))
     table.problems().notice(
@@ -46,10 +53,12 @@ void notice_unused(TableReader& table, std::string_view key) {
 
 RealPlan read_real_plan(TableReader& root, const KafkaPlan& plan) {
   RealPlan real;
+  real.releases = Releases::of(root.table_value());
   if (auto table = root.table("cluster")) {
     const auto runtime = read_runtime(*table, {"model", "real", "observed"});
     real.has_real_brokers = runtime == "real";
     real.is_observed = runtime == "observed";
+    check_release(*table, "release");
     real.log_level = table->choice("log_level", {"error", "warn", "info", "debug"}, "error");
     for (auto& each : table->tables("placement"))
       real.placement.push_back(read_placed_topic(each, plan.cluster.brokers));
@@ -64,6 +73,7 @@ RealPlan read_real_plan(TableReader& root, const KafkaPlan& plan) {
   }
   if (auto table = root.table("connect")) {
     real.has_real_workers = read_runtime(*table, {"model", "real"}) == "real";
+    check_release(*table, "debezium_release");
     real.plugins = table->texts("plugins");
     if (!real.has_real_workers) notice_unused(*table, "plugins");
   }

@@ -6,6 +6,7 @@
 
 #include "harness/document/table_reader.h"
 #include "scenarios/common/plan/kafka_plan.h"
+#include "scenarios/real/plan/installed_code.h"
 
 namespace logquake::scenario::real {
 
@@ -21,7 +22,9 @@ struct RealPlan {
   bool is_observed = false;  // modelled brokers, seen only as real ones are
   std::vector<PlacedTopic> placement;
   std::vector<std::string> plugins;  // absolute
-  std::string log_level = "error";
+  std::string log_level = "error";   // of the lines in the timeline
+  Releases releases;
+  bool replays_old_journal = false;  // of version 2, which needs the command lines of then
 };
 
 RealPlan read_real_plan(TableReader& root, const KafkaPlan& plan);

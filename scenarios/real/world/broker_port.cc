@@ -17,19 +17,11 @@
 #include "models/protocol/wire/primitives.h"
 #include "models/protocol/wire/record_batch.h"
 #include "scenarios/common/nodes.h"
+#include "scenarios/real/world/broker_messages.h"
 #include "scenarios/user_programs/workloads/stream_bytes.h"
 
 namespace logquake::scenario::real {
 namespace {
-
-constexpr std::size_t length_bytes = 4;
-
-/// The whole frame at the front of `bytes`, with its length; empty while it is incomplete.
-ByteView first_frame(ByteView bytes) {
-  if (bytes.size() < length_bytes) return {};
-  const auto size = length_bytes + static_cast<std::uint32_t>(kafka::wire::Reader(bytes).int32());
-  return bytes.size() < size ? ByteView() : bytes.first(size);
-}
 
 class BrokerPort : public Interpreter {
  public:
@@ -67,7 +59,7 @@ class BrokerPort : public Interpreter {
         if (const auto response = decode())
           note_fetch(*response->body.as<kafka::FetchResponse>(), passage);
       }
-      passage.inward.emplace_back(StreamBytes{std::string(logquake::text_of(frame))});
+      passage.inward.emplace_back(response_to(request, frame));
     } else if (auto response = decode()) {
       note(request, response->body, passage);
       answer(open, std::move(response->body), passage);
@@ -146,9 +138,7 @@ class BrokerPort : public Interpreter {
 
   // A follower's request cannot be answered in its place, so a fault closes its connection.
   void take_broker_request(ByteView frame, Passage& passage) {
-    kafka::wire::Reader header(frame.subspan(length_bytes));
-    kafka::RequestEnvelope request{static_cast<kafka::ApiKey>(header.int16())};
-    request.api_version = header.int16();
+    const auto request = header_of(frame);
     if (fault_for(request, true, passage)) {
       passage.hang_up.emplace();
       return;

@@ -54,10 +54,15 @@ class Observer {
     auto admin = kafka::Admin::create(node_, operations_.admin).value();
     place_topics(admin);
     if (!operations_.names.empty()) node_.spawn("connectors", [this] { watch_connectors(); });
-    for (;; node_.sleep_for(500ms)) {
+    // Each reading costs real brokers CPU time, so a long wait gets fewer.
+    constexpr int quick_readings = 40;
+    for (int readings = 0;;
+         node_.sleep_for(readings < quick_readings || real_.replays_old_journal ? 500ms : 3s)) {
       const bool reads_back = seen_->may_read_back();
       read_configs(admin, reads_back && seen_->end.read_at == Instant());
-      if (reads_back) read_back(admin);
+      if (!reads_back) continue;
+      read_back(admin);
+      ++readings;
     }
   }
 
@@ -153,7 +158,7 @@ class Observer {
     end.read_at = began;
     find_open_transactions();
     const auto is_overdue = [began](const auto& each) { return began > each.second.since + 2s; };
-    if (seen_->asks_coordinators && std::ranges::any_of(end.open_transactions, is_overdue))
+    if (!real_.replays_old_journal && std::ranges::any_of(end.open_transactions, is_overdue))
       ask_coordinators();
   }
 
@@ -321,7 +326,7 @@ class Observer {
 sim::Program observer(const RealPlan& real, const KafkaPlan& plan,
                       const PlannedConnectors& connectors, std::set<std::string> internal_topics,
                       std::shared_ptr<Observations> seen) {
-  return [&real, &plan, &connectors, internal = std::move(internal_topics), seen = std::move(seen)](
+  return [real, &plan, &connectors, internal = std::move(internal_topics), seen = std::move(seen)](
              sim::Node& node) { Observer(node, real, plan, connectors, internal, seen).run(); };
 }
 

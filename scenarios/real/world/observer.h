@@ -40,7 +40,6 @@ struct Observations {
   std::map<std::string, ConnectorState> connectors;
   std::map<std::string, std::string> workers;  // by task, "my-sink-0"
   std::string connect_leader;
-  bool asks_coordinators = true;  // false in the replay of a run that did not
   bool has_placed_topics = false;
   std::string refusal;  // of a topic in `placement`
   /// Set by the world: the load is over, so the final read may begin.

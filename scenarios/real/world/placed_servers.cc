@@ -7,6 +7,7 @@
 #include "scenarios/common/nodes.h"
 #include "scenarios/kafka/views/cluster_view.h"
 #include "scenarios/real/plan/launches.h"
+#include "scenarios/real/world/broker_messages.h"
 #include "scenarios/real/world/broker_port.h"
 #include "scenarios/real/world/rest_port.h"
 #include "scenarios/user_programs/workloads/stream_bytes.h"
@@ -56,9 +57,11 @@ std::shared_ptr<RealServers> place_real_brokers(sim::Simulation& simulation,
                                     std::vector<ProgramPlan>(), std::vector<Door>());
   const auto traffic = std::make_shared<BrokerTraffic>(BrokerTraffic{
       plan.cluster.release, {placement.seen, &placement.seen->cluster}, std::move(faults)});
-  brokers->context().server_protocol = [traffic](sim::Node& node, std::uint16_t port,
-                                                 const std::string& peer) {
-    return port == controller_port ? nullptr : broker_port(traffic, node.name(), peer);
+  brokers->context().server_protocol = [traffic, is_old = placement.real.replays_old_journal](
+                                           sim::Node& node, std::uint16_t port,
+                                           const std::string& peer) {
+    if (port == controller_port) return is_old ? nullptr : quorum_port();
+    return broker_port(traffic, node.name(), peer);
   };
   brokers->place(nullptr);
   auto& injector = simulation.injector();
@@ -171,6 +174,7 @@ std::vector<std::shared_ptr<RealServers>> place_servers(sim::Simulation& simulat
   } else {
     place_modelled_workers(simulation, placement);
   }
+  for (const auto& servers : real) servers->hide_logs_below(placement.real.log_level);
   add_roles(simulation, plan.cluster, placement.seen);
   return real;
 }

@@ -51,12 +51,28 @@ void RealServers::place(const std::shared_ptr<const bool>& may_start) {
   }
 }
 
+void RealServers::hide_logs_below(const std::string& level) {
+  if (level != "error" && level != "warn") return;
+  context_.hides_output = [this, level](sim::Node& node, const ProgramFrame& frame) {
+    if (frame.id != 2) return false;
+    const auto& text = frame.bytes;
+    // An entry's stack trace follows in further writes.
+    auto& is_hidden = machines_.at(node.name()).is_in_hidden_entry;
+    if (text.starts_with("INFO ")) is_hidden = true;
+    if (text.starts_with("WARN ")) is_hidden = level == "error";
+    if (text.starts_with("ERROR ") || text.starts_with("FATAL ") || text.starts_with("Exception"))
+      is_hidden = false;
+    return is_hidden;
+  };
+}
+
 void RealServers::run(sim::Node& node, const ProgramPlan& program) {
   auto& machine = machines_.at(node.name());
   if (!machine.disk) machine.disk.emplace(node, *context_.host);
   const auto running = std::make_shared<RunningProgram>(node, program, context_, *machine.disk);
   machine.running = running;
   machine.first_exception.clear();
+  machine.is_in_hidden_entry = false;
   const auto exit = context_.failure.empty() ? running->run() : std::nullopt;
   machine.running.reset();
   if (exit && !context_.has_obstacles()) {

@@ -21,6 +21,8 @@ class RealServers : public std::enable_shared_from_this<RealServers> {
 
   /// Adds the nodes. Each starts once `may_start`, which may be null, is true.
   void place(const std::shared_ptr<const bool>& may_start);
+  /// Leaves Log4j's lines below that level out of the trace.
+  void hide_logs_below(const std::string& level);
   /// SIGTERM, and then a restart. Errors: not_found, unreachable.
   Status stop(std::string_view machine);
   /// "broker-1 name=value ...": adds the settings, and restarts it. Errors: not_found.
@@ -36,8 +38,9 @@ class RealServers : public std::enable_shared_from_this<RealServers> {
   struct Machine {
     std::optional<ProgramDisk> disk;
     std::weak_ptr<RunningProgram> running;
-    std::string first_exception;  // that its current process has printed
-    int failed_starts = 0;        // since the faults have healed
+    std::string first_exception;      // that its current process has printed
+    int failed_starts = 0;            // since the faults have healed
+    bool is_in_hidden_entry = false;  // of its log
   };
 
   [[noreturn]] void run(sim::Node& node, const ProgramPlan& program);

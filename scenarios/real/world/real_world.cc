@@ -39,14 +39,15 @@ constexpr Duration connector_silence = 90s;
 
 class RealWorld : public CompositeWorld {
  public:
-  RealWorld(sim::Simulation& simulation, const RealPlan& real, const SharedSetup& setup,
+  RealWorld(sim::Simulation& simulation, RealPlan real, const SharedSetup& setup,
             const std::vector<ProgramPlan>& programs, const std::set<std::string>& skipped_checkers)
       : simulation_(simulation),
+        real_(std::move(real)),
         plan_(setup.plan),
         connectors_(connectors_in(setup)),
         pipeline_(*setup.pipeline),
         skipped_checkers_(skipped_checkers),
-        seen_(std::make_shared<Observations>(real.has_real_brokers)),
+        seen_(std::make_shared<Observations>(real_.has_real_brokers)),
         ledger_(std::make_shared<OutsideLedger>(simulation, plan_, connectors_, setup.pipeline,
                                                 seen_->cluster, seen_->end)),
         stores_(simulation, plan_, setup.store_worlds),
@@ -63,14 +64,14 @@ class RealWorld : public CompositeWorld {
     });
     (void)sim::SharedView<OutsideLedgerLink>("", {ledger_.get()}).fed_by(simulation.trace());
     (void)sim::SharedView<RecoveryLink>("", {&recovery_}).fed_by(simulation.trace());
-    seen_->asks_coordinators = !replays_journal_up_to(*program_host_of(simulation), 2);
+    real_.replays_old_journal = replays_journal_up_to(*program_host_of(simulation), 2);
     if (plan_.is_served)
       (void)sim::SharedView<traffic::AwaitedOutputs>("", {[this] { return missing_outputs(); }})
           .fed_by(simulation.trace());
     add_kafka_actions(simulation, plan_);
     ClusterSettings prepared;
     stores_.prepare(prepared, *operator_);
-    servers_ = place_servers(simulation, {real,
+    servers_ = place_servers(simulation, {real_,
                                           setup,
                                           programs,
                                           seen_,
@@ -78,8 +79,8 @@ class RealWorld : public CompositeWorld {
                                           prepared.fenced_servers});
     seen_->may_read_back = [this] { return healed_at_ && load_done(); };
     simulation.add_node(std::string(observer_node),
-                        observer(real, plan_, connectors_, pipeline_.internal_topics, seen_));
-    add_operator(real);
+                        observer(real_, plan_, connectors_, pipeline_.internal_topics, seen_));
+    add_operator();
   }
 
   bool is_ready() const override { return !failure().empty() || is_complete(); }
@@ -230,10 +231,10 @@ class RealWorld : public CompositeWorld {
   }
 
  private:
-  void add_operator(const RealPlan& real) {
+  void add_operator() {
     auto operations = plan_.operations;
     for (auto& connector : operations.connectors) {
-      if (real.has_real_workers) connector = with_cluster_addresses(connector, plan_.cluster);
+      if (real_.has_real_workers) connector = with_cluster_addresses(connector, plan_.cluster);
     }
     operator_->are_replicas_ready = [this] {
       return view_->started_databases().size() == plan_.cluster.databases.size() &&
@@ -384,6 +385,7 @@ class RealWorld : public CompositeWorld {
   }
 
   sim::Simulation& simulation_;
+  RealPlan real_;
   const KafkaPlan& plan_;
   const PlannedConnectors& connectors_;
   const Pipeline& pipeline_;

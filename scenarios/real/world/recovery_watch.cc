@@ -19,7 +19,11 @@ namespace {
 Duration patience_of(const KafkaPlan& plan) {
   // A request and a connection attempt time out after 30 s each, and a broker that cannot register exits after 60 s.
   Duration patience = 120s;
-  for (const auto& [name, value] : plan.broker_settings) {
+  std::set<std::pair<std::string, std::string>> settings;
+  for (int number = 1; number <= plan.cluster.brokers; ++number) {
+    for (const auto& each : plan.properties_of_broker(number).values()) settings.insert(each);
+  }
+  for (const auto& [name, value] : settings) {
     const bool is_wait =
         name.find("timeout") != std::string::npos || name.find("backoff") != std::string::npos ||
         name.find("heartbeat") != std::string::npos || name.starts_with("replica.");

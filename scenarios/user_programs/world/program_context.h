@@ -39,6 +39,8 @@ class ProgramContext {
   std::function<std::unique_ptr<Interpreter>(sim::Node& node, std::uint16_t port,
                                              const std::string& peer)>
       server_protocol;
+  /// Likewise: whether that `print` frame stays out of the trace. The journal has it.
+  std::function<bool(sim::Node& node, const ProgramFrame& frame)> hides_output;
 
  private:
   ProgramObstacles obstacles_;

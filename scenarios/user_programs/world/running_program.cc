@@ -130,6 +130,7 @@ void RunningProgram::perform(const ProgramFrame& frame) {
     case FrameKind::unlisten:
       return sockets_.unlisten(static_cast<std::uint16_t>(frame.value));
     case FrameKind::print:
+      if (context_.hides_output && context_.hides_output(node_, frame)) return;
       if (const auto status = console_.write(frame.id == 2, frame.bytes); !status)
         context_.fail(node_, status.error().message);
       return;

@@ -1,0 +1,21 @@
+// Gets the jars of a release into `libs` and `plugins` of a folder. Maven does the download, so that the user's mirror and proxy apply.
+#pragma once
+
+#include <filesystem>
+#include <string>
+
+#include "sim/base/result.h"
+
+namespace logquake::scenario::real {
+
+/// Runs a shell command in that folder. Returns its output; an error has the output's first lines.
+Result<std::string> run_in(const std::filesystem::path& folder, const std::string& command);
+
+// Errors: not_found, corrupt.
+Status fetch_pinned_jars(const std::filesystem::path& folder);
+Status fetch_kafka(const std::filesystem::path& folder, const std::string& version);
+Status fetch_debezium(const std::filesystem::path& folder, const std::string& connector,
+                      const std::string& version);
+Status copy_jars(const std::filesystem::path& home, const std::filesystem::path& folder);
+
+}  // namespace logquake::scenario::real
