@@ -111,13 +111,14 @@ bool are_same_cause(const std::string& entry, const std::string& other) {
   return entry == other || (contains(repeats, entry) && contains(repeats, other));
 }
 
-// The evidence for each exact cause is an event inside a coordinator.
+// The evidence for each exact cause is an event inside a broker.
 bool may_show_as(const std::string& exact, const std::string& seen) {
   using Causes = std::pair<std::string_view, std::string_view>;
   constexpr auto general =
       std::to_array<Causes>({{excuses::expired_offset.name, causes::begins_at_earliest.name},
                              {excuses::expired_offset.name, excuses::begins_at_latest.name},
                              {excuses::slow_poll.name, causes::at_least_once_commits.name},
+                             {causes::too_few_in_sync.name, causes::client_error.name},
                              {excuses::slow_transaction.name, causes::client_error.name},
                              {causes::expired_transactional_id.name, causes::client_error.name}});
   return contains(general, Causes(exact, seen));

@@ -185,22 +185,23 @@ printf 'gone:1\\ngone:NULL\\n' | kafka-console-producer --bootstrap-server local
   EXPECT_EQ(causes(played, "produce").rbegin()->first, "filtering: kafka.expired-tombstone");
 }
 
-TEST_F(ReadBack, FailsAServerThatKeepsExitingUnlessItsDiskWasWiped) {
-  const auto after = [this](std::string_view kind) {
+TEST_F(ReadBack, FailsAServerThatKeepsExitingUnlessItsDiskWasFull) {
+  const auto after = [this](const std::string& other_fault) {
     scripts["sh"] = [starts = 0](Process& process) mutable {
       if (++starts > 1) process.emit(Kind::exit, 1);
     };
     // The run waits for the followers, and so for the worker's restarts.
     return play(
-        orders("", "", "45s") + hit("5s", kind, "connect-1") +
+        orders("", "", "45s") + other_fault + hit("5s", "process_crash", "connect-1") +
             fault(
                 "5s",
                 R"(invoke = { action = "fail-requests", argument = "Fetch client=followers error=NOT_LEADER_OR_FOLLOWER" })"),
         {"replica.long-backoff"});
   };
 
-  EXPECT_PRED2(has, after("process_crash").trouble(), "a server keeps exiting after healing");
-  EXPECT_EQ(after("wipe_disk").report.verdict, report::Verdict::unknown);
+  EXPECT_PRED2(has, after("").trouble(), "a server keeps exiting after healing");
+  EXPECT_EQ(after(fault("4s", R"(disk_full = { node = "connect-1", for = "1s" })")).report.verdict,
+            report::Verdict::unknown);
 }
 
 TEST(BrokerFaults, CountAPowerLossOnlyIfItTookData) {

@@ -105,6 +105,10 @@ class BrokerPort : public Interpreter {
 
   void take_request(const kafka::RequestEnvelope& request, Passage& passage) {
     Open open{request, false, false, fault_for(request, false, passage), request.body};
+    // Simulated clients leave the version to the broker's side, and Kafka 3 lacks the newest.
+    if (const auto range = traffic_->release.handled_versions(request.api_key);
+        range && traffic_->negotiates_versions)
+      open.request.api_version = std::min(kafka::version_of(request), range->max);
     // A real broker refuses a client without a name, and the models leave it out.
     if (const auto* hello = request.body.as<kafka::ApiVersionsRequest>();
         hello != nullptr && hello->client_software_name.empty())

@@ -27,6 +27,7 @@ struct BrokerTraffic {
   kafka::Release release;
   std::shared_ptr<const ClusterState> cluster;
   std::shared_ptr<kafka::RequestFaults> faults;
+  bool negotiates_versions = true;  // false in the replay of a run that did not
   std::map<std::string, Log> logs{};
   std::map<std::string, std::map<std::string, kafka::Offset>> commits{};  // by group and partition
 };

@@ -55,8 +55,11 @@ std::shared_ptr<RealServers> place_real_brokers(sim::Simulation& simulation,
   const auto brokers =
       std::make_shared<RealServers>(simulation, kafka_programs(placement.real, plan),
                                     std::vector<ProgramPlan>(), std::vector<Door>());
-  const auto traffic = std::make_shared<BrokerTraffic>(BrokerTraffic{
-      plan.cluster.release, {placement.seen, &placement.seen->cluster}, std::move(faults)});
+  const auto traffic =
+      std::make_shared<BrokerTraffic>(BrokerTraffic{plan.cluster.release,
+                                                    {placement.seen, &placement.seen->cluster},
+                                                    std::move(faults),
+                                                    !placement.real.replays_old_journal});
   brokers->context().server_protocol = [traffic, is_old = placement.real.replays_old_journal](
                                            sim::Node& node, std::uint16_t port,
                                            const std::string& peer) {
