@@ -90,8 +90,10 @@ std::shared_ptr<RealServers> place_real_workers(sim::Simulation& simulation,
   const auto workers = std::make_shared<RealServers>(
       simulation, worker_programs(placement.real, placement.setup.plan), placement.programs,
       std::move(doors));
-  workers->context().server_protocol = [](sim::Node& node, std::uint16_t, const std::string& peer) {
-    return topic_part(peer) == "connect" ? nullptr : rest_port(node.name());
+  workers->context().server_protocol = [is_old = placement.real.replays_old_journal](
+                                           sim::Node& node, std::uint16_t,
+                                           const std::string& peer) {
+    return topic_part(peer) == "connect" ? nullptr : rest_port(node.name(), !is_old);
   };
   workers->place(placement.may_workers_start);
   simulation.injector().add_action(std::string(stop_worker_action),

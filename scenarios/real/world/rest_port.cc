@@ -13,7 +13,8 @@ namespace {
 
 class RestPort : public Interpreter {
  public:
-  explicit RestPort(std::string worker) : worker_(std::move(worker)) {}
+  RestPort(std::string worker, bool hides_start_up)
+      : worker_(std::move(worker)), hides_start_up_(hides_start_up) {}
 
   void on_message(const sim::Payload& message, Passage& passage) override {
     const auto* request = message.as<connect::HttpRequest>();
@@ -33,6 +34,12 @@ class RestPort : public Interpreter {
     if (!parser_->is_done()) return taken;
     auto response = parser_->release();
     parser_.reset();
+    // Jetty listens before Connect has added its resources. Connect's own errors are JSON.
+    if (hides_start_up_ && response.result() == http::status::not_found &&
+        response.body().starts_with('<')) {
+      passage.hang_up.emplace();
+      return taken;
+    }
     passage.inward.emplace_back(connect::HttpResponse{
         static_cast<std::int32_t>(response.result_int()),
         std::string(response[http::field::location]), std::move(response.body())});
@@ -43,13 +50,14 @@ class RestPort : public Interpreter {
 
  private:
   std::string worker_;
+  bool hides_start_up_;
   std::optional<boost::beast::http::response_parser<boost::beast::http::string_body>> parser_;
 };
 
 }  // namespace
 
-std::unique_ptr<Interpreter> rest_port(std::string worker) {
-  return std::make_unique<RestPort>(std::move(worker));
+std::unique_ptr<Interpreter> rest_port(std::string worker, bool hides_start_up) {
+  return std::make_unique<RestPort>(std::move(worker), hides_start_up);
 }
 
 }  // namespace logquake::scenario::real

@@ -8,6 +8,7 @@
 
 namespace logquake::scenario::real {
 
-std::unique_ptr<Interpreter> rest_port(std::string worker);
+/// With `hides_start_up`, a call that comes before the API is there finds the connection closed.
+std::unique_ptr<Interpreter> rest_port(std::string worker, bool hides_start_up);
 
 }  // namespace logquake::scenario::real
