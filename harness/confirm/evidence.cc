@@ -254,8 +254,9 @@ class Judge {
       if (!is_of_models(each) && !has_other_cause_only(each.harm)) harms.push_back(each.harm);
     }
     if (harms.empty()) return;
-    std::ranges::stable_partition(
-        harms, [](const Symptom& harm) { return harm.kind == "loss" || harm.kind == "violation"; });
+    std::stable_partition(harms.begin(), harms.end(), [](const Symptom& harm) {
+      return harm.kind == "loss" || harm.kind == "violation";
+    });
     auto reason = finding_title(harms.front());
     if (harms.size() > 1) reason += format(", and {} more", harms.size() - 1);
     if (const auto known = std::ranges::count_if(all_.findings, is_of_models); known > 0)
