@@ -138,6 +138,8 @@ extern "C" void loader_main(long argument_count, const char* const* arguments) {
   read_auxiliary_vector(environment);
   machine.processors = static_cast<int>(
       std::clamp(number_in_environment(environment, "LOGQUAKE_PROCESSORS"), 1L, 32L));
+  machine.atomic_write_bytes =
+      std::max(number_in_environment(environment, "LOGQUAKE_ATOMIC_WRITE_BYTES"), 1L);
   install_trap_handler();
   start_main_process();
   open_channel(receive_frame);

@@ -48,7 +48,8 @@ struct Machine {
   long now = 0;  // the monotonic clock, in nanoseconds
   long wall_offset = 0;
   long cpu_time = 0;
-  int processors = 1;  // as reported; threads still run one at a time
+  int processors = 1;           // as reported; threads still run one at a time
+  long atomic_write_bytes = 1;  // a power loss tears a page at a multiple of this
   RandomStream entropy;
 
   long wall_clock() const { return now + wall_offset; }

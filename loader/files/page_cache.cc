@@ -231,7 +231,8 @@ bool settle_pages(Inode& file, PowerLoss& loss, long undone_cut) {
   find_changed_pages(file, loss.at);
   const auto pages = dirty_pages(file);
   const auto fates = draw_page_fates(pages.size(), loss);
-  const long torn_at = loss.random.next() % page_bytes;
+  const long torn_at =
+      loss.random.next() % page_bytes / machine.atomic_write_bytes * machine.atomic_write_bytes;
   bool has_lost = undone_cut != never;
   for (std::size_t at = 0; at < pages.size(); ++at) {
     const auto [page, since] = pages[at];

@@ -99,7 +99,10 @@ long sys_getcwd(char* to, std::size_t size) {
 
 long describe_file_system(const Location& location, struct statfs* to) {
   constexpr unsigned blocks = 1 << 22;
-  *to = {.f_type = EXT4_SUPER_MAGIC,
+  *to = {.f_type = location.is_generated ? PROC_SUPER_MAGIC
+                   : location.inode && location.inode->storage == Storage::memory
+                       ? TMPFS_MAGIC
+                       : EXT4_SUPER_MAGIC,
          .f_bsize = page_bytes,
          .f_blocks = blocks,
          .f_bfree = blocks / 2,

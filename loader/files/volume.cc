@@ -84,7 +84,8 @@ struct stat Inode::status() const {
     for_each_allocated(extent(), page_ceiling(size),
                        [&](long from, long to) { allocated += to - from; });
   const auto time = to_timespec(modified);
-  return {.st_dev = 1,
+  // MariaDB does not sync a redo log that is on the device of /dev/shm.
+  return {.st_dev = storage == Storage::memory ? 2U : 1U,
           .st_ino = identity,
           .st_nlink = static_cast<nlink_t>(link_count),
           .st_mode = mode,
