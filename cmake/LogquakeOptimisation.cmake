@@ -23,7 +23,7 @@ set(LOGQUAKE_PER_EVENT base sim protocol)
 set(LOGQUAKE_AT_O2 quorum zookeeper_scenarios)
 # These run once for a command, or only in tests.
 set(LOGQUAKE_PER_COMMAND advise campaign cli config confirm effects init real_servers lesson shrink services_kit
-  samples service_test scenario_testing gen database_conformance kafka_conformance zookeeper_conformance)
+  real_database samples service_test scenario_testing gen database_conformance kafka_conformance zookeeper_conformance)
 
 # Call it when all libraries are defined.
 function(logquake_set_optimisation_levels)

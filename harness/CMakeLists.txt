@@ -87,6 +87,7 @@ add_library(logquake_engine
   run/allow_programs.cc
   run/program_difference.cc
   run/program_journal.cc
+  run/database_servers.cc
   run/program_preflight.cc
   run/run_options.cc
   run/run_programs.cc

@@ -368,6 +368,9 @@ void Cluster::place(sim::Simulation& simulation) const {
   }
   place_brokers(simulation);
   for (const auto& each : settings_.databases) {
+    if (const auto* real = simulation.find_node(each.node);
+        real != nullptr && real->group() == "database")
+      continue;
     if (each.is_postgres) {
       simulation.add_node(each.node,
                           [server = postgres_settings_of(settings_, each),

@@ -224,6 +224,7 @@ constexpr auto layers = std::to_array<Layer>({
      "scenarios/kafka "
      "scenarios/database scenarios/zookeeper scenarios/config scenarios/common models/* ENGINE"},
     {"scenarios/real", "scenarios/* models/* harness/confirm ENGINE"},
+    {"scenarios/real_database", "scenarios/* models/* ENGINE"},
     {"scenarios/effects", "scenarios/* models/* ENGINE"},
     {"scenarios/service_test", "scenarios/* models/* harness/campaign harness/cli ENGINE"},
     {"scenarios/init", "scenarios/* models/* harness/cli ENGINE"},

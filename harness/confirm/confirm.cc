@@ -11,6 +11,7 @@
 #include "harness/document/json_fields.h"
 #include "harness/process/worker_pool.h"
 #include "harness/run/concrete.h"
+#include "harness/scenario/real_databases.h"
 #include "harness/scenario/real_servers.h"
 #include "harness/scenario/without_bans.h"
 #include "harness/shrink/fewer_steps.h"
@@ -81,7 +82,7 @@ Question question_of(const Scenario& scenario, const report::RunReport& model,
 
 Result<Confirmation> confirm(const Scenario& scenario, const RealCode& code,
                              const Request& request) {
-  if (has_real_servers(scenario.document))
+  if (has_real_servers(scenario.document) || has_real_databases(scenario.document))
     return Error{ErrorCode::invalid_argument,
                  "expected a run of the models, found one with runtime = \"real\""};
   const auto fixed = with_struck_faults(scenario, request);

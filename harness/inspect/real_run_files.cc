@@ -8,6 +8,7 @@
 #include "harness/document/json_fields.h"
 #include "harness/run/allow_programs.h"
 #include "harness/run/real_code.h"
+#include "harness/scenario/real_databases.h"
 #include "harness/scenario/real_servers.h"
 #include "reports/plain_text.h"
 #include "sim/base/format.h"
@@ -39,7 +40,7 @@ void append_json_field(std::string& object, std::string_view name, const std::st
 
 void add_server_log(const Scenario& scenario, const ProgramJournal& journal,
                     std::vector<NamedFile>& files) {
-  if (!has_real_servers(scenario.document)) return;
+  if (!has_real_servers(scenario.document) && !has_real_databases(scenario.document)) return;
   std::map<std::pair<std::string, int>, std::string> unfinished;  // by machine and stream
   std::string log;
   for (const auto& turn : journal.turns()) {

@@ -1,6 +1,6 @@
 logquake_library(programs
   SOURCES command.cc invocation.cc loader_child.cc loader_image.cc real_host.cc start_up_snapshots.cc
-    disk_export.cc run_alone.cc user_cache.cc version_shims.cc
+    disk_export.cc prepared_volume.cc run_alone.cc user_cache.cc version_shims.cc
     image/image_cache.cc image/image_config.cc image/image_launch.cc image/image_layout.cc image/image_limits.cc
     image/layer_writer.cc image/rooted_path.cc image/sha256.cc image/tar_reader.cc
   PUBLIC logquake::base

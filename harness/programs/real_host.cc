@@ -24,6 +24,7 @@
 #include "harness/programs/image/image_launch.h"
 #include "harness/programs/loader_child.h"
 #include "harness/programs/loader_image.h"
+#include "harness/programs/prepared_volume.h"
 #include "harness/programs/run_alone.h"
 #include "harness/programs/start_up_snapshots.h"
 #include "harness/programs/warm_start.h"
@@ -198,6 +199,16 @@ class WarmStarts {
   pid_t owner_ = 0;
 };
 
+std::unique_ptr<ProgramProcess> process_on(const ProgramLaunch& launch, const LoaderFd& volume) {
+  const auto start = [&launch,
+                      &volume](std::vector<ProgramFrame>& /*input*/) -> Result<LoaderChild> {
+    const auto command = resolve_command(launch);
+    if (!command) return command.error();
+    return LoaderChild::start(invocation_for(launch, *command), volume);
+  };
+  return std::make_unique<LoaderProcess>(start, SIGTERM);
+}
+
 class RealHost final : public ProgramHost {
  public:
   RealHost(std::shared_ptr<StartUpSnapshots> start_ups, std::shared_ptr<WarmStarts> warm_starts)
@@ -236,7 +247,13 @@ class RealHost final : public ProgramHost {
     if (loader_image().empty()) return Error{ErrorCode::invalid_argument, wrong_platform};
     const auto command = resolve_command(launch);
     if (!command) return command.error();
-    if (!volumes_.contains(launch.machine)) volumes_.emplace(launch.machine, create_volume());
+    auto files = take_preparation_files(launch);
+    if (!volumes_.contains(launch.machine))
+      volumes_.emplace(launch.machine,
+                       files.empty()
+                           ? create_volume()
+                           : prepared_volume({launch, std::move(files),
+                                              input.back().at + input.back().value, process_on}));
     const auto& volume = volumes_.at(launch.machine);
     if (!volume) return volume.error();
     if (launch.mounts.contains(warm_start_mount))

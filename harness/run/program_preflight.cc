@@ -6,9 +6,11 @@
 
 #include "harness/document/document_secrets.h"
 #include "harness/programs/real_host.h"
+#include "harness/run/database_servers.h"
 #include "harness/run/real_code.h"
 #include "harness/run/replay_command.h"
 #include "harness/scenario/program_tables.h"
+#include "harness/scenario/real_databases.h"
 #include "harness/scenario/real_servers.h"
 #include "reports/plain_text.h"
 #include "sim/base/format.h"
@@ -43,6 +45,20 @@ ProgramLaunch launch_of_table(const Value& table) {
       launch.environment[name] = word_of_value(value);
   }
   return launch;
+}
+
+std::map<std::string, DatabaseSoftware> real_databases_of(const Value& document) {
+  return has_real_databases(document) ? database_software(document)
+                                      : std::map<std::string, DatabaseSoftware>();
+}
+
+std::string database_problem(const std::string& node, const DatabaseSoftware& server) {
+  if (auto missing = server.missing_package(); !missing.empty()) return missing;
+  return launch_problem({.machine = node,
+                         .command = {"/bin/sh"},
+                         .directory = "/",
+                         .image = server.image,
+                         .entrypoint = std::vector<std::string>()});
 }
 
 ProgramLaunch of_first_copy(ProgramLaunch launch) {
@@ -82,6 +98,12 @@ std::string programs_refusal(const Scenario& scenario, std::string_view opt_in) 
       line += format("  ({} is {})", inside, source);
     text += report::readable(secrets.hide(line)) + "\n";
   }
+  for (const auto& [node, server] : real_databases_of(scenario.document))
+    text +=
+        report::readable(format(
+            "  {}: the real {} of {}, with the scenario's settings and scripts", node,
+            server.title(), server.image.empty() ? "this computer" : "the image " + server.image)) +
+        "\n";
   if (runs_real_code(scenario.document, "cluster"))
     text += "  cluster: the real Kafka brokers that `logquake setup` installed\n";
   if (runs_real_code(scenario.document, "connect")) {
@@ -106,6 +128,11 @@ std::string launch_problems(const Scenario& scenario, const std::string& file) {
     const auto* key = table.find(launch.image.empty() ? "command" : "image");
     problems.add(key != nullptr ? key->place : table.place,
                  report::readable(secrets.hide(format("program {}: {}", launch.machine, problem))));
+  }
+  for (const auto& [node, server] : real_databases_of(scenario.document)) {
+    if (const auto problem = database_problem(node, server);
+        !problem.empty() && seen.insert(problem).second)
+      problems.add(server.place, report::readable(problem));
   }
   const auto* real_code = real_code_of(*scenario.catalog);
   if (has_real_servers(scenario.document) && real_code != nullptr) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "harness/document/suggestion.h"
+#include "harness/scenario/real_databases.h"
 #include "harness/scenario/real_servers.h"
 #include "harness/scenario/scenario.h"
 #include "sim/base/format.h"
@@ -33,7 +34,8 @@ void report_unknown_keys(TableReader& root, std::vector<std::string> all_keys) {
 const Kit* with_runtime(const Kit* chosen, const TableReader& root, const Catalog& catalog) {
   const auto& document = root.table_value();
   if (chosen == nullptr ||
-      (runtime_of(document, "cluster") == nullptr && runtime_of(document, "connect") == nullptr))
+      (runtime_of(document, "cluster") == nullptr && runtime_of(document, "connect") == nullptr &&
+       !has_real_databases(document)))
     return chosen;
   const auto wider = std::ranges::find(catalog.kits(), chosen->name(), &Kit::extends);
   return wider == catalog.kits().end() ? chosen : wider->get();

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "harness/scenario/real_databases.h"
 #include "harness/scenario/real_servers.h"
 
 namespace logquake::scenario {
@@ -14,7 +15,8 @@ std::span<const Value> program_tables(const Value& document) {
 }
 
 bool has_programs(const Value& document) {
-  return !program_tables(document).empty() || has_real_servers(document);
+  return !program_tables(document).empty() || has_real_servers(document) ||
+         has_real_databases(document);
 }
 
 std::vector<std::string> program_names(const Value& document) {

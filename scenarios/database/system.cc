@@ -10,9 +10,9 @@
 #include "scenarios/common/key_choices.h"
 #include "scenarios/common/limits.h"
 #include "scenarios/common/section.h"
-#include "scenarios/common/server_part.h"
 #include "scenarios/database/checkers/catalog.h"
 #include "scenarios/database/excuses.h"
+#include "scenarios/database/plan/database_part.h"
 #include "scenarios/database/plan/database_reader.h"
 #include "scenarios/database/plan/replica_reader.h"
 #include "scenarios/database/workloads/sql_workload.h"
@@ -21,9 +21,9 @@
 namespace logquake::scenario {
 namespace {
 
-class DatabasePart : public ServerPart {
+class DatabasePart : public DatabaseServerPart {
  public:
-  using ServerPart::ServerPart;
+  using DatabaseServerPart::DatabaseServerPart;
 
   void add_targets(FaultTargets& targets) const override {
     for (const auto& server : plan().cluster.databases)
@@ -35,8 +35,14 @@ class DatabasePart : public ServerPart {
 
 std::unique_ptr<Part> read_database_part(TableReader& root, SharedSetup& setup) {
   read_databases(root, setup.plan, setup.users, *setup.databases);
-  read_replicas(root, setup.plan);
-  return std::make_unique<DatabasePart>(setup, std::vector{sql_load()}, database_checker_table());
+  const bool is_real = has_real_databases(root.table_value());
+  if (is_real)
+    root.know("replica");  // refused later, whatever it says
+  else
+    read_replicas(root, setup.plan);
+  return std::make_unique<DatabasePart>(root, setup,
+                                        std::vector{is_real ? unparsed_sql_load() : sql_load()},
+                                        database_checker_table());
 }
 
 std::vector<Choice> database_keys() {
@@ -46,6 +52,10 @@ std::vector<Choice> database_keys() {
        "[[database]]: a database and its tables",
        {text_key("name", needed_key, "the database's name"),
         text_key("engine", "mariadb", "the server's engine: `mariadb` or `postgres`"),
+        text_key("runtime", "model",
+                 "`real` runs the real servers for all databases of the scenario; needs "
+                 "`--allow-programs`"),
+        text_key("image", "the installed server", "a saved container image with the real server"),
         file_key("sql",
                  "a schema or a whole dump, executed once before any client connects; `sql_file = "
                  "\"dump.sql\"` names a file of up to 32 MiB"),

@@ -6,6 +6,7 @@
 #include "scenarios/platform/services_keys.h"
 #include "scenarios/platform/services_setup.h"
 #include "scenarios/platform/system.h"
+#include "scenarios/platform/world/database_runtime.h"
 #include "scenarios/program_traffic/system.h"
 #include "scenarios/queue/system.h"
 #include "scenarios/services/system.h"
@@ -22,6 +23,7 @@ std::vector<System> application_systems(const OwnCode& code = {}) {
           queue_system(),
           services_system(code.handlers),
           stubs_system(),
+          real_database_system(),
           programs_system(),
           program_traffic_system(),
           effects_system(),

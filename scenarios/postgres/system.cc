@@ -5,8 +5,8 @@
 #include "models/postgres/wire/message_title.h"
 #include "scenarios/common/client_nodes.h"
 #include "scenarios/common/nodes.h"
-#include "scenarios/common/server_part.h"
 #include "scenarios/database/excuses.h"
+#include "scenarios/database/plan/database_part.h"
 #include "scenarios/kafka/world/platform.h"
 #include "scenarios/postgres/checkers/server_check.h"
 #include "scenarios/postgres/server_remedies.h"
@@ -63,9 +63,10 @@ class SlotReaders : public World {
   Loads loads_;
 };
 
-class PostgresPart : public ServerPart {
+class PostgresPart : public DatabaseServerPart {
  public:
-  explicit PostgresPart(SharedSetup& setup) : ServerPart(setup, {}, postgres_server_checkers()) {}
+  PostgresPart(const TableReader& root, SharedSetup& setup)
+      : DatabaseServerPart(root, setup, {}, postgres_server_checkers()) {}
 
   Stage stage() const override { return readers_.empty() ? Stage::servers : Stage::applications; }
   Duration further_settle() const override { return {}; }
@@ -122,8 +123,8 @@ std::vector<Remedy> postgres_remedies(const Value& document, const Pipeline& /*p
 }  // namespace
 
 System postgres_system() {
-  return {.read = [](TableReader&,
-                     SharedSetup& setup) { return std::make_unique<PostgresPart>(setup); },
+  return {.read = [](TableReader& root,
+                     SharedSetup& setup) { return std::make_unique<PostgresPart>(root, setup); },
           .workloads = {SlotReader::choice()},
           .checkers = postgres_server_checkers().list(),
           .roles = {{"primary", "the PostgreSQL servers that take writes now"},

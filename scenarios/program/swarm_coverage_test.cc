@@ -43,7 +43,8 @@ std::map<std::string, std::string> exemptions() {
        "cluster.assumed, consume.has_offsets"},
       {"built-in scenarios start no real servers; conformance/faults runs them",
        "action=unregister-broker, cluster.log_level, cluster.placement, cluster.runtime, "
-       "cluster.release, connect.debezium_release, connect.plugins, connect.runtime"},
+       "cluster.release, connect.debezium_release, connect.plugins, connect.runtime, "
+       "database.image, database.runtime"},
       {"built-in scenarios start no commands; conformance/programs tests programs",
        "action=stop-program, http.after, http.body, http.count, http.every, http.headers, "
        "http.method, http.path, http.retries, http.timeout, http.to, program.command, "

@@ -29,7 +29,7 @@ logquake_library(real_servers
     world/recovery_watch.cc
     world/rest_port.cc
   PUBLIC logquake::kafka_scenarios
-  PRIVATE logquake::programs logquake::queue_system logquake::user_programs)
+  PRIVATE logquake::programs logquake::queue_system logquake::real_database logquake::user_programs)
 logquake_embed(logquake_real_servers pinned-jars.txt pinned_jars_text)
 logquake_embed(logquake_real_servers class-training.toml class_training_toml)
 logquake_embed(logquake_real_servers WarmKafka.java warm_kafka_java)

@@ -5,11 +5,14 @@
 #include <variant>
 
 #include "harness/run/concrete.h"
+#include "harness/run/database_servers.h"
+#include "harness/scenario/real_databases.h"
 #include "harness/scenario/real_servers.h"
 #include "models/broker/storage_facts.h"
 #include "reports/plain_text.h"
 #include "scenarios/common/nodes.h"
 #include "scenarios/real/world/placed_servers.h"
+#include "scenarios/real_database/model_needs.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::real {
@@ -76,7 +79,13 @@ class FaultTranslator {
   }
 
  private:
+  bool is_real_database(std::string_view node) const {
+    return has_real_databases(result_.document) &&
+           database_software(result_.document).contains(std::string(node));
+  }
+
   bool is_real(std::string_view node) const {
+    if (is_real_database(node)) return true;
     const auto group = topic_part(node);
     return group == "broker" || group == "controller" || group == "zookeeper" ||
            (group == "connect" && runs_real_code(result_.document, "connect"));
@@ -111,7 +120,8 @@ class FaultTranslator {
       return has_teller_.at(after->step);
     if (auto* on = std::get_if<sim::OnFact>(&when)) {
       const auto& [node, partition] = struck.trigger;
-      if (!is_real(node)) return true;
+      if (!is_real(node) || (is_real_database(node) && !real_database::is_model_event(on->kind)))
+        return true;
       if (!partition.empty()) {
         on->where = {{"as_leader", "true"}, {"partition", partition}};
         if (std::exchange(on->occurrence, 1) > 1) on->since = offset;
@@ -183,6 +193,12 @@ void StruckSteps::on_fact(const sim::TraceEvent& event) {
 const StruckSteps::Step* StruckSteps::find(int number) const {
   const auto step = steps_.find(number);
   return step == steps_.end() ? nullptr : &step->second;
+}
+
+std::set<std::string> StruckSteps::nodes() const {
+  std::set<std::string> all;
+  for (const auto& [number, step] : steps_) all.insert(step.nodes.begin(), step.nodes.end());
+  return all;
 }
 
 void translate_faults(const sim::FaultPlan& plan, const StruckSteps& struck, bool had_zookeeper,

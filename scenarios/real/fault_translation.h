@@ -30,6 +30,8 @@ class StruckSteps {
   void on_fact(const sim::TraceEvent& event);
   /// Null for a step that never struck.
   const Step* find(int number) const;
+  /// All that a fault has struck.
+  std::set<std::string> nodes() const;
 
  private:
   std::set<std::string> internal_topics_;

@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "harness/scenario/real_databases.h"
 #include "harness/scenario/real_servers.h"
 #include "reports/judge/judge.h"
 #include "scenarios/connect/excuses.h"
@@ -56,6 +57,7 @@ bool has_only_real_applications(const Value& document) {
 
 bool is_real_component(const Value& document, std::string_view component) {
   if (component == "Connect") return runs_real_code(document, "connect");
+  if (component == "database") return has_real_databases(document);
   if (component == "application") return has_only_real_applications(document);
   return component == "brokers" || component == "program";
 }
@@ -90,7 +92,7 @@ std::string component_of(const Symptom& harm) {
 
 std::string why_unobservable(const Value& document, const Symptom& harm) {
   constexpr auto followed = std::to_array<std::string_view>(
-      {"produce", "consume", "capture", "copy", "leads-to", "availability"});
+      {"produce", "consume", "commit", "capture", "copy", "leads-to", "availability"});
   const auto component = component_of(harm);
   if (component != "unknown" && !is_real_component(document, component))
     return format("its cause is in a part that stays a model: {}", component);

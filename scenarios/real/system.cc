@@ -19,6 +19,7 @@
 #include "scenarios/real/world/placed_servers.h"
 #include "scenarios/real/world/real_world.h"
 #include "scenarios/real/world/recovery_watch.h"
+#include "scenarios/real_database/databases_world.h"
 #include "scenarios/user_programs/system.h"
 
 namespace logquake::scenario {
@@ -63,7 +64,9 @@ class RealServersPart : public Part, public ServerRuntime {
   }
 
   bool admit_checker(const std::string& name) override {
-    if (name == real::read_back_name || name == real::recovery_name) return true;
+    if (name == real::read_back_name || name == real::recovery_name ||
+        name == real_database::recovery_checker_name)
+      return true;
     if (name == ledger::leads_to_name) return false;  // read-back judges these
     for (const auto& system : {database_system(), postgres_system(), queue_system(),
                                programs_system(), program_traffic_system()}) {

@@ -17,6 +17,7 @@
 #include "scenarios/connect/workloads/command_workload.h"
 #include "scenarios/platform/platform_setup.h"
 #include "scenarios/real/fault_translation.h"
+#include "scenarios/real_database/translation.h"
 #include "sim/base/contains.h"
 #include "sim/base/properties_text.h"
 #include "sim/base/setting_values.h"
@@ -184,9 +185,7 @@ void translate_connect(const KafkaPlan& plan, const PlannedConnectors& connector
 void list_modelled(const KafkaPlan& plan, RealTranslation& result) {
   if (!plan.produce.empty() || !plan.consume.empty())
     result.modelled.emplace_back("the workloads' Kafka clients");
-  for (const auto& server : plan.cluster.databases)
-    result.modelled.push_back(
-        format("{} server {}", server.is_postgres ? "PostgreSQL" : "MariaDB", server.node));
+
   for (const auto& [key, title] : {std::pair("streams", "Kafka Streams"),
                                    {"service", "the services"},
                                    {"queue", "RabbitMQ"}}) {
@@ -241,6 +240,7 @@ RealTranslation translate(const Scenario& scenario, std::uint64_t seed,
   result.real.push_back(report::counted(plan.cluster.brokers, "broker") + " and the KRaft quorum");
   if (plan.cluster.connect_workers > 0)
     translate_connect(plan, setup->connectors(), installed, result);
+  real_database::translate_databases(setup->connectors(), struck.nodes(), result);
   list_modelled(plan, result);
   translate_faults(scenario.plan, struck, !plan.cluster.release.features.kraft, result);
   return result;

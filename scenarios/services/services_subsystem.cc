@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "harness/scenario/attack.h"
+#include "harness/scenario/real_databases.h"
 #include "models/scheduling/facts.h"
 #include "models/services/facts.h"
 #include "models/services/push_service.h"
@@ -54,7 +55,7 @@ std::vector<std::string> read_expected_rows(TableReader& table) {
 class AppsPart : public Part {
  public:
   AppsPart(TableReader& root, const KafkaPlan& kafka, const NamedHandlers& handlers)
-      : trial_(kafka) {
+      : trial_(kafka), has_real_databases_(has_real_databases(root.table_value())) {
     plan_.bootstrap_servers = addresses_text(Cluster(kafka.cluster).bootstrap_servers());
     read_services(root, kafka, handlers, trial_, plan_);
     if (auto table = root.table("discovery")) {
@@ -204,7 +205,7 @@ class AppsPart : public Part {
   AuditSource read_query(TableReader& table, std::string_view database, std::string_view key) {
     const auto settings = trial_.database_in(table, database);
     AuditSource source{settings.value_or(database::ConnectionSettings()), table.required_text(key)};
-    if (settings && !source.query.empty()) {
+    if (settings && !source.query.empty() && !has_real_databases_) {
       if (const auto refusal = trial_.refusal(settings->database, source.query); !refusal.empty())
         table.fail(key, refusal);
     }
@@ -262,6 +263,7 @@ class AppsPart : public Part {
   }
 
   StatementTrial trial_;
+  bool has_real_databases_;
   AppsPlan plan_;
 };
 

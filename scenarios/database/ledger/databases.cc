@@ -7,6 +7,7 @@
 #include "models/database/storage/engine.h"
 #include "scenarios/database/excuses.h"
 #include "scenarios/database/views/logged_changes.h"
+#include "scenarios/database/views/observed_database.h"
 #include "scenarios/database/views/postgres_state.h"
 #include "sim/base/hot.h"
 #include "sim/base/text.h"
@@ -111,6 +112,12 @@ void Server::on_definition(const sim::TraceEvent& event) {
     flush_log_at_commit_ = started->flush_log_at_commit;
     compare_counters();
     note_foreign_keys();
+  } else if (const auto* real = event.as<RealDatabaseOpened>()) {
+    observed_ = real->observed;
+  } else if (observed_ && event.as<database::Recovered>() != nullptr) {
+    lose_commits_after(
+        event.as<database::Recovered>()->last_commit.value(),
+        {Column::lost, observed_->loss, name_ + " restarted without its last commits", event.id});
   } else if (postgres_ && event.as<database::Recovered>() != nullptr) {
     const auto last = event.as<database::Recovered>()->last_commit.value();
     const auto outcome = [&](const Grant& grant) {
@@ -157,7 +164,8 @@ void Server::on_definition(const sim::TraceEvent& event) {
     auto& table = tables_[emptied->table];
     table.was_emptied = table.was_emptied || !table.keys.empty();
     table.last_emptied = event.id;
-    const auto commit = last_commit_ + (is_postgres() ? 1 : 0);  // there DDL is part of a commit
+    const auto commit =
+        last_commit_ + (is_postgres() || observed_ ? 1 : 0);  // there DDL is part of a commit
     for (auto& [key, row] : table.keys) {
       if (!row.changes.empty() && !row.changes.back().removes())
         row.changes.push_back({KeyChange::Kind::truncate, commit, 1, event.id, event.at});
@@ -279,13 +287,16 @@ const Outcome* Server::loss_of_copy(const std::string& table, const std::string&
 }
 
 bool Server::is_up() const {
+  if (observed_) return observed_->is_up;
   return postgres_ ? postgres_->inspector() != nullptr : !engine_.expired();
 }
 
 std::vector<std::string> Server::table_names() const {
-  if (postgres_ && is_up()) return postgres_->inspector()->table_names();
+  if (postgres_ && !observed_ && is_up()) return postgres_->inspector()->table_names();
   std::vector<std::string> names;
-  if (const auto running = engine()) {
+  if (observed_) {
+    for (const auto& [name, table] : observed_->tables) names.push_back(name);
+  } else if (const auto running = engine()) {
     for (const auto& [name, table] : running->tables()) names.push_back(name);
   } else {
     for (const auto& [name, table] : tables_) names.push_back(name);
@@ -294,6 +305,11 @@ std::vector<std::string> Server::table_names() const {
 }
 
 std::optional<TableContents> Server::contents(const std::string& table) const {
+  if (observed_) {
+    const auto read = observed_->tables.find(table);
+    if (!is_up() || read == observed_->tables.end()) return std::nullopt;
+    return TableContents{read->second.schema, read->second.rows};
+  }
   if (postgres_ && is_up()) {
     if (auto schema = postgres_->inspector()->schema(table))
       return TableContents{*std::move(schema), postgres_->inspector()->rows(table)};
@@ -308,6 +324,9 @@ std::optional<TableContents> Server::contents(const std::string& table) const {
 
 std::vector<std::string> Server::key_columns(const std::string& table) const {
   if (!is_up()) return {};
+  if (observed_)
+    return observed_->tables.contains(table) ? primary_key_of(observed_->tables.at(table).schema)
+                                             : std::vector<std::string>();
   if (postgres_)
     return primary_key_of(postgres_->inspector()->schema(table).value_or(database::TableSchema{}));
   const auto tables = engine()->tables();
@@ -345,6 +364,7 @@ bool Server::is_logged(const std::string& table, std::int64_t commit) const {
   const auto group = groups_.find(commit);
   const auto& changed = history(table).changed;
   if (group == groups_.end() || !changed.contains(commit)) return false;
+  if (observed_) return true;  // its events are not read
   std::int64_t rows = 0;
   for (const auto& logged : logged_changes_of(group->second)) {
     if (logged.database + "." + logged.table == table) rows += logged.rows;
@@ -372,7 +392,10 @@ report::Flow Server::commit_flow() const {
   flow.unit = "committed row change";
   for (const auto& name : table_names()) flow.scopes.push_back(report::table_scope(name));
   std::optional<database::CommitNumber> last;
-  if (is_up()) last = postgres_ ? postgres_->inspector()->last_commit() : engine()->last_commit();
+  if (is_up() && observed_)
+    last = database::CommitNumber(last_commit_);
+  else if (is_up())
+    last = postgres_ ? postgres_->inspector()->last_commit() : engine()->last_commit();
   for (const auto& [commit, rows] : rows_) {
     if (!last) {
       count(flow, pending(name_ + " is down"), rows);
@@ -396,7 +419,8 @@ void Databases::on_fact(const sim::TraceEvent& event) {
       const auto& node = server.postgres_ ? server.postgres_->primary() : name;
       if (is_of_database && event.node_name == node) server.on_fact(event, damage_.has_lied(node));
       // PostgreSQL's standby may still have the commits: the next recovery or promotion tells.
-      if (wiped != nullptr && wiped->node == node && !server.postgres_) server.lose_disk(event.id);
+      if (wiped != nullptr && wiped->node == node && !server.postgres_ && !server.observed_)
+        server.lose_disk(event.id);
     }
     damage_.on_fact(event);
   });

@@ -73,6 +73,7 @@ struct TableContents {
 };
 
 class PostgresState;
+struct ObservedDatabase;
 
 /// A PostgreSQL primary and its standbys are one Server: it follows a failover, under its first name.
 class Server {
@@ -86,6 +87,8 @@ class Server {
   const std::string& name() const { return name_; }
   bool is_postgres() const { return postgres_ != nullptr; }
   bool is_up() const;
+  /// Null for a model.
+  const ObservedDatabase* observed() const { return observed_.get(); }
   /// MariaDB's. Null while the server is down.
   std::shared_ptr<const database::Engine> engine() const { return engine_.lock(); }
   std::vector<std::string> table_names() const;
@@ -168,6 +171,7 @@ class Server {
   std::string last_gtid_;
   LogPosition last_position_;
   std::vector<LogDamage> log_damages_;
+  std::shared_ptr<const ObservedDatabase> observed_;
 };
 
 class Databases {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "harness/scenario/real_databases.h"
 #include "models/database/server/my_cnf.h"
 #include "scenarios/common/settings_text.h"
 #include "scenarios/database/plan/postgres_reader.h"
@@ -31,6 +32,17 @@ void check_server_settings(TableReader& table, const ClusterDatabaseServer& serv
                 format("{}.my_cnf", table.path()), UnknownSetting::fails, table.problems());
 }
 
+void read_database_runtime(TableReader& table, bool is_real) {
+  if (table.choice("runtime", {"model", "real"}, "") == "model" && is_real)
+    table.fail(
+        "runtime",
+        "another [[database]] is real, and the databases of a scenario are all real or all models");
+  if (!table.text("image").empty() && !is_real)
+    table.problems().notice(
+        table.place_of("image"),
+        format(R"({}.image is used only with runtime = "real", and by `confirm`)", table.path()));
+}
+
 std::string script_error_text(const database::SqlError& error) {
   const auto& message = error.message;
   const auto at = message.find(" at ");
@@ -51,12 +63,14 @@ void read_databases(TableReader& root, KafkaPlan& plan, DatabaseUsers& users,
     const auto server = std::ranges::find(servers, node, &ClusterDatabaseServer::node);
     return server != servers.end() ? server : servers.insert(server, {.node = node});
   };
+  const bool is_real = has_real_databases(root.table_value());
   auto tables = root.tables("database");
   for (auto& table : tables) {
     const auto known = servers.size();
     auto& server = *server_in(table);
     read_engine(table, server, servers.size() > known);
-    read_postgres_keys(table, server);
+    read_database_runtime(table, is_real);
+    read_postgres_keys(table, server, is_real);
     read_server_settings(table, server);
     plan.option_tables.try_emplace(server.node, table.path());
   }
@@ -89,11 +103,13 @@ void read_databases(TableReader& root, KafkaPlan& plan, DatabaseUsers& users,
     server->databases.push_back({name, sql.text});
     if (!is_new) table.fail("name", format("database \"{}\" is defined twice", name));
     if (is_new) {
+      // For a real server, the model's attempt only tells which tables and users to expect.
       for (const auto& refused : trial.create(node, name, sql.text)) {
+        if (is_real) break;
         sql.add_problem(table.problems(), refused.offset,
                         format("{}.sql: {}", table.path(), script_error_text(refused.error)));
       }
-      if (const auto& notice = trial.notice())
+      if (const auto& notice = trial.notice(); notice && !is_real)
         sql.add_notice(table.problems(), notice->offset,
                        format("{}.sql: {}", table.path(), notice->message));
       // MariaDB's are empty and first, so that the script finds them as it expects.
@@ -102,7 +118,9 @@ void read_databases(TableReader& root, KafkaPlan& plan, DatabaseUsers& users,
                                  {other, {}});
     }
   }
-  for (auto& table : tables) check_server_settings(table, *server_in(table));
+  for (auto& table : tables) {
+    if (!is_real) check_server_settings(table, *server_in(table));
+  }
   for (auto& server : servers) {
     for (const auto& account : trial.accounts(server.node)) {
       users.note(server.node, account.user, account.password);

@@ -42,7 +42,7 @@ void read_engine(TableReader& table, ClusterDatabaseServer& server, bool is_firs
   server.has_decoderbufs = table.boolean("decoderbufs", server.has_decoderbufs);
 }
 
-void read_postgres_keys(TableReader& table, ClusterDatabaseServer& server) {
+void read_postgres_keys(TableReader& table, ClusterDatabaseServer& server, bool is_real) {
   const auto conf = table.placed_text("postgresql_conf");
   const auto size = table.optional_text("disk_size");
   if (!server.is_postgres) {
@@ -63,6 +63,7 @@ void read_postgres_keys(TableReader& table, ClusterDatabaseServer& server) {
                format("{} already has one from an earlier [[database]]: expected one per `server`",
                       server.node));
   server.postgresql_conf = conf.text;
+  if (is_real) return;
   postgres::ServerSettings settings{.major_version = server.postgres_version};
   tell_settings(postgres::read_postgresql_conf(conf.text, settings), conf,
                 format("{}.postgresql_conf", table.path()), UnknownSetting::fails,

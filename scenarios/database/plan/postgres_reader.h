@@ -9,7 +9,8 @@ namespace logquake::scenario {
 /// Reads `engine`. The first [[database]] of a server decides it.
 void read_engine(TableReader& table, ClusterDatabaseServer& server, bool is_first);
 /// Reads `postgresql_conf` and `disk_size`, and refuses the keys of the other engine.
-void read_postgres_keys(TableReader& table, ClusterDatabaseServer& server);
+/// A real server judges its settings itself.
+void read_postgres_keys(TableReader& table, ClusterDatabaseServer& server, bool is_real = false);
 /// Completes a [[replica]] of a PostgreSQL server.
 void read_standby(TableReader& table, ClusterDatabaseServer& standby, const KafkaPlan& plan);
 

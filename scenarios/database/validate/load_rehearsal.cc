@@ -6,6 +6,7 @@
 
 #include "harness/document/suggestion.h"
 #include "harness/document/table_reader.h"
+#include "harness/scenario/real_databases.h"
 #include "scenarios/common/rhythm.h"
 #include "scenarios/database/workloads/sql_workload.h"
 #include "sim/base/format.h"
@@ -47,7 +48,7 @@ std::vector<Load> loads_of(const KafkaPlan& plan, const Value& document,
                            const DatabaseTrial& databases) {
   std::vector<Load> loads;
   const auto* workloads = document.find("workload");
-  if (workloads == nullptr) return loads;
+  if (workloads == nullptr || has_real_databases(document)) return loads;
   std::size_t number = 0;
   for (std::size_t at = 0; at < workloads->elements().size(); ++at) {
     const auto& table = workloads->elements()[at];

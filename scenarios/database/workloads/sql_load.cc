@@ -63,7 +63,7 @@ void check_syntax(const PlacedText& statement, const std::string& path, bool is_
 }
 
 // `statement = "..."` or `statements = ["...", "..."]`.
-std::vector<std::string> statements_in(TableReader& parameters, bool is_postgres) {
+std::vector<std::string> statements_in(TableReader& parameters, bool is_postgres, bool parses) {
   std::vector<std::string> statements;
   const auto path = [&parameters](std::string_view key) {
     return format("{}.{}", parameters.path(), key);
@@ -72,7 +72,8 @@ std::vector<std::string> statements_in(TableReader& parameters, bool is_postgres
     for (const auto& element : list->elements()) {
       if (!element.is(Value::Kind::text)) continue;
       statements.push_back(element.text());
-      check_syntax(placed(element), path("statements"), is_postgres, parameters.problems());
+      if (parses)
+        check_syntax(placed(element), path("statements"), is_postgres, parameters.problems());
     }
     if (!list->is(Value::Kind::list) || statements.size() != list->elements().size() ||
         statements.empty()) {
@@ -81,12 +82,13 @@ std::vector<std::string> statements_in(TableReader& parameters, bool is_postgres
     return statements;
   }
   statements.push_back(parameters.required_text("statement"));
-  if (!statements.front().empty())
+  if (parses && !statements.front().empty())
     check_syntax(parameters.placed_text("statement"), path("statement"), is_postgres,
                  parameters.problems());
   return statements;
 }
 
+template <bool parses>
 void read_sql(TableReader& parameters, KafkaPlan& plan, DatabaseUsers& users) {
   SqlWorkload workload;
   auto& connection = workload.connection;
@@ -130,7 +132,7 @@ void read_sql(TableReader& parameters, KafkaPlan& plan, DatabaseUsers& users) {
   workload.count = parameters.integer("count", 0, 0, most_rounds);
   workload.think = parameters.duration("think", workload.think);
   connection.socket_timeout = parameters.duration("socket_timeout", connection.socket_timeout, 1ms);
-  workload.statements = statements_in(parameters, server != nullptr && server->is_postgres);
+  workload.statements = statements_in(parameters, server != nullptr && server->is_postgres, parses);
   workload.copy_rows = parameters.integer("copy_rows", 0, 0, most_copy_rows);
   const auto has_data = [](const auto& text) { return copy_data_offset(text) < text.size(); };
   if (workload.copy_rows > 0 && std::ranges::none_of(workload.statements, has_data))
@@ -158,8 +160,14 @@ WorkloadType sql_load() {
           .client = "sql",
           .counts = "SQL statements executed",
           .needs_cluster = false,
-          .read = read_sql,
+          .read = read_sql<true>,
           .clients = sql_clients};
+}
+
+WorkloadType unparsed_sql_load() {
+  auto type = sql_load();
+  type.read = read_sql<false>;
+  return type;
 }
 
 }  // namespace logquake::scenario

@@ -43,5 +43,7 @@ inline bool lacks_replica_identity(std::string_view error) {
 }
 
 WorkloadType sql_load();
+/// For a real server, which takes SQL that the models cannot parse.
+WorkloadType unparsed_sql_load();
 
 }  // namespace logquake::scenario

@@ -8,6 +8,7 @@
 #include "scenarios/common/nodes.h"
 #include "scenarios/database/plan/database_trial.h"
 #include "scenarios/platform/plan/pipeline.h"
+#include "scenarios/platform/world/database_runtime.h"
 #include "scenarios/platform/world/dead_ends.h"
 #include "scenarios/platform/world/kafka_world.h"
 #include "scenarios/platform/world/server_runtime.h"
@@ -35,12 +36,22 @@ std::unique_ptr<World> servers_world(sim::Simulation& simulation, const SharedSe
       setup.store_worlds);
 }
 
+std::unique_ptr<World> real_databases_world(sim::Simulation& simulation, const SharedSetup& setup) {
+  for (const auto& part : setup.parts) {
+    if (const auto* runtime = dynamic_cast<const DatabaseRuntime*>(part.get()))
+      return runtime->build_databases(simulation);
+  }
+  return nullptr;
+}
+
 class PlatformWorld : public CompositeWorld {
  public:
   PlatformWorld(sim::Simulation& simulation, const SharedSetup& setup)
-      : kafka_(servers_world(simulation, setup)),
+      : databases_(real_databases_world(simulation, setup)),
+        kafka_(servers_world(simulation, setup)),
         for_programs_(simulation, *kafka_),
         for_applications_(simulation, *kafka_) {
+    if (databases_) add(*databases_);
     add(*kafka_);
     build(setup, Part::Stage::programs, for_programs_);
     if (!own_.empty()) programs_ = own_.front().get();
@@ -101,6 +112,7 @@ class PlatformWorld : public CompositeWorld {
 
   bool has_failed_program() const { return programs_ != nullptr && !programs_->hopeless().empty(); }
 
+  std::unique_ptr<World> databases_;  // null where they are models
   std::unique_ptr<World> kafka_;
   Platform for_programs_;
   Platform for_applications_;

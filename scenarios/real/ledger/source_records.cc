@@ -4,6 +4,7 @@
 
 #include "models/database/values/key_label.h"
 #include "scenarios/connect/views/row_images.h"
+#include "scenarios/database/views/observed_database.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario::real {
@@ -44,6 +45,9 @@ SourceRecords::SourceRecords(const ledger::Connector& source, const std::string&
       history_(source.server->history(table)),
       contents_(source.server->contents(table).value_or(ledger::TableContents{})),
       key_columns_(source.server->key_columns(table)) {
+  if (const auto* observed = source.server->observed();
+      observed != nullptr && observed->tables.contains(table))
+    why_inexact_ = observed->tables.at(table).why_log_differs;
   if (!source.cdc)
     why_inexact_ = "the records of a polling source do not say which change they are of";
 }
@@ -97,13 +101,25 @@ void SourceRecords::place_by_envelope(Row& row, const Content& record) {
   const bool is_postgres = source_.server->is_postgres();
   const ledger::LogPosition position{record.field("source.file").value_or(""),
                                      record.number(is_postgres ? "source.txId" : "source.pos")};
+  const auto* observed = source_.server->observed();
   if (read.is_streamed) {
-    read.commit = positions_.commit_at(position, read.fact).value_or(-1);
+    read.commit =
+        (observed != nullptr ? observed->commit_at(table_, position.segment, position.offset)
+                             : positions_.commit_at(position, read.fact))
+            .value_or(-1);
     read.is_void = std::ranges::count(history_.keys.at(row.key).changes, read.commit,
                                       &ledger::KeyChange::commit) == 0;
+    if (observed == nullptr) return;
+    // A real server shows only a commit's net change of a row, which its first event stands for.
+    const std::pair event(record.number(is_postgres ? "source.lsn" : "source.pos"),
+                          record.number("source.row"));
+    read.is_void |= first_events_.try_emplace({row.key, read.commit}, event).first->second != event;
   } else if (record.field("source.snapshot") == "incremental") {
     read.is_in_incremental_snapshot = true;
     place_by_content(row, record);
+  } else if (observed != nullptr) {
+    read.commit = observed->commit_before(
+        position.segment, is_postgres ? record.number("source.lsn") : position.offset);
   } else {
     read.commit = is_postgres ? positions_.commit_before_lsn(record.number("source.lsn"))
                               : source_.server->commit_before(position);

@@ -44,6 +44,9 @@ class SourceRecords {
   ledger::TableContents contents_;
   std::vector<std::string> key_columns_;
   std::map<std::string, ledger::RowRead> deletes_;  // whose tombstones are yet to come, by key
+  /// By key and commit: the place in the log, and the row within that event.
+  std::map<std::pair<std::string, std::int64_t>, std::pair<std::int64_t, std::int64_t>>
+      first_events_;
   std::string why_inexact_;
 };
 

@@ -6,6 +6,7 @@
 #include <map>
 #include <utility>
 
+#include "harness/programs/prepared_volume.h"
 #include "harness/run/run_programs.h"
 #include "sim/simulation.h"
 
@@ -30,7 +31,8 @@ RunningProgram::RunningProgram(sim::Node& node, const ProgramPlan& program, Prog
                                         : decltype(ProgramSockets::Callbacks::accept)()}),
       console_(node, program) {}
 
-std::optional<ProgramExited> RunningProgram::run() {
+std::optional<ProgramExited> RunningProgram::run(
+    const std::function<bool(const ProgramFrame&)>& intercept) {
   node_.record(ProgramStarted{program_.name});
   const auto process = context_.host->start(launch());
   const auto goes_on = [this] { return !exit_code_ && context_.failure.empty(); };
@@ -38,7 +40,7 @@ std::optional<ProgramExited> RunningProgram::run() {
     for (const auto& frame : process->turn(next_input())) {
       // The process has run ahead. A fault may fall between any two of its frames.
       if (frame.at > monotonic()) node_.sleep_for(Duration(frame.at - monotonic()));
-      if (goes_on()) perform(frame);
+      if (goes_on() && !(intercept && intercept(frame))) perform(frame);
     }
   }
   if (const auto status = console_.flush(); !status) context_.fail(node_, status.error().message);
@@ -66,7 +68,7 @@ ProgramLaunch RunningProgram::launch() const {
                        context_.addresses.hosts_of(program_),
                        node_.random().next()};
   const std::map<std::string, std::string> values{
-      {"{machine}", node_.name()}, {"{copy}", node_.name().substr(program_.name.size() + 1)}};
+      {"{machine}", node_.name()}, {"{copy}", node_.name().substr(node_.name().rfind('-') + 1)}};
   const auto fill = [&values](std::string& text) {
     for (const auto& [mark, value] : values) {
       for (auto at = text.find(mark); at != std::string::npos; at = text.find(mark, at))
@@ -74,7 +76,9 @@ ProgramLaunch RunningProgram::launch() const {
     }
   };
   for (auto& word : launch.command) fill(word);
-  for (auto& [name, value] : launch.environment) fill(value);
+  for (auto& [name, value] : launch.environment) {
+    if (!name.starts_with(preparation_folder)) fill(value);
+  }
   launch.image = program_.image;
   launch.entrypoint = program_.entrypoint;
   if (launch.entrypoint) {

@@ -23,7 +23,10 @@ class RunningProgram {
                  ProgramDisk& disk);
 
   /// Blocks until the process exits. Returns nothing after a failure of any program.
-  std::optional<ProgramExited> run();
+  /// `intercept` sees each frame first, and returns true for those that it handles.
+  std::optional<ProgramExited> run(const std::function<bool(const ProgramFrame&)>& intercept = {});
+  /// Queues a frame for the process's next turn.
+  void deliver(ProgramFrame frame);
   /// SIGTERM now, and SIGKILL after the grace period.
   void stop();
   bool has_used_network() const { return has_used_network_; }
@@ -33,7 +36,7 @@ class RunningProgram {
   ProgramLaunch launch() const;
   std::int64_t monotonic() const;
   std::vector<ProgramFrame> next_input();
-  void deliver(ProgramFrame frame);
+
   void perform(const ProgramFrame& frame);
   void connect(const ProgramFrame& frame);
   void unsupported(const std::string& what);

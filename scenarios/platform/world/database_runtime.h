@@ -1,0 +1,21 @@
+// How a system replaces the models of databases with the real servers.
+#pragma once
+
+#include <memory>
+
+#include "scenarios/common/system.h"
+
+namespace logquake::scenario {
+
+/// A second base of that system's Part.
+class DatabaseRuntime {
+ public:
+  virtual ~DatabaseRuntime() = default;
+  /// Called before the other servers' world is built. Null where they are models.
+  virtual std::unique_ptr<World> build_databases(sim::Simulation& simulation) const = 0;
+};
+
+/// Defined in scenarios/real_database. It must come before the systems that read programs.
+System real_database_system();
+
+}  // namespace logquake::scenario
