@@ -116,7 +116,8 @@ std::string launch_advice(Workbench& bench) {
   if (has_match(text, R"(\bmongod\b)"))
     installs += "\nInstall MongoDB:\n  conda install -c conda-forge mongodb";
   return text + installs +
-         (has_match(text, "(?m)^(?!.*(redis-server|mongod)).") ? build_commands(bench) : "");
+         (has_match(text, "(?m)^(?!.*(redis-server|mongod|apt-get)).") ? build_commands(bench)
+                                                                       : "");
 }
 
 void report_broken_programs(const Workbench& bench, TestResult& result) {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "harness/document/document.h"
+#include "harness/scenario/real_databases.h"
 #include "scenarios/config/patterns.h"
 #include "scenarios/init/program_needs.h"
 #include "sim/base/contains.h"
@@ -28,7 +29,10 @@ class StartUpRepair {
   bool apply() {
     const auto before = additions_;
     for (const auto& [name, program] : observation_.programs) {
-      for (const auto& what : program.unsupported) add_host(name, what);
+      for (const auto& what : program.unsupported) {
+        add_host(name, what);
+        if (what.starts_with("ERROR ")) use_real_databases(bench_, what);
+      }
       for (const auto& error : program.errors) {
         if (!error.server.empty()) repair_database(error.server, error.text);
         if (has_match(error.text, "fe_sendauth: no password|client password must be a string"))
@@ -278,8 +282,30 @@ class StartUpRepair {
       additions_ = before;
       if (!loaded) refusal = captured(loaded.error().message, R"(\.sql: (.*))");
     }
-    if (!refusal.empty())
-      say(format("no table of {}, because the simulated database refuses it: {}", first, refusal));
+    if (refusal.empty() ||
+        add_to_real_database(database, migrations.empty() ? std::vector{first} : migrations,
+                             refusal))
+      return;
+    say(format("no table of {}, because the simulated database refuses it: {}", first, refusal));
+  }
+
+  bool add_to_real_database(const std::string& database, const std::vector<std::string>& names,
+                            const std::string& refusal) {
+    const auto before = additions_;
+    auto& table = named_table(additions_, "database", database);
+    auto scripts = tables_at(table, "scripts");
+    for (const auto& name : names) add_once(scripts, Value::of_text(name));
+    table.remove("scripts");
+    // Of a script that the model refuses, `init` has copied the other definitions into `sql`.
+    if (has_match(refusal, "already exists")) table.set("sql", Value::of_text(""));
+    table.set("scripts", Value::of_list(scripts));
+    const auto loaded = bench_.scenario_of({});
+    if (!loaded && use_real_databases(bench_, model_limit_in(loaded.error().message))) {
+      say("the tables of " + joined(names));
+      return true;
+    }
+    additions_ = before;
+    return false;
   }
 
   static constexpr std::string_view telemetry =
@@ -297,6 +323,32 @@ std::string command_line_of(const Value& program) {
   for (const auto& word : tables_at(program, "command"))
     words.push_back(word.is(Value::Kind::text) ? word.text() : canonical_text(word));
   return joined(words, " ");
+}
+
+std::string model_limit_in(const std::string& problems) {
+  return captured(problems, R"(\.sql: (.*\b(?:0A000|42601|42883|42704|1064|1193|1235|1305)\b.*))");
+}
+
+bool use_real_databases(Workbench& bench, const std::string& refusal) {
+  const auto document = bench.document();
+  const auto databases = tables_at(document, "database");
+  const auto is_pinned = [](const Value& each) { return text_at(each, "runtime") == "model"; };
+  if (refusal.empty() || databases.empty() || std::ranges::any_of(databases, is_pinned))
+    return false;
+  auto& additions = bench.file.additions;
+  if (has_real_databases(additions)) return true;
+  const auto before = additions;
+  named_table(additions, "database", text_at(databases.front(), "name"))
+      .set("runtime", Value::of_text("real"));
+  if (const auto loaded = bench.scenario_of({}); !loaded) {
+    additions = before;
+    if (const auto part = captured(loaded.error().message, ": ([^:]*) does not work with a real");
+        !part.empty())
+      add_once(bench.created, format("no real database, because {} needs the modelled one", part));
+    return false;
+  }
+  add_once(bench.created, "the real database server, because the model answers " + refusal);
+  return true;
 }
 
 bool repair_start_up(Workbench& bench, const Observation& observation) {

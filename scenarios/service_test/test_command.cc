@@ -26,6 +26,7 @@
 #include "scenarios/service_test/observed_file.h"
 #include "scenarios/service_test/samples/samples.h"
 #include "scenarios/service_test/start_up.h"
+#include "scenarios/service_test/start_up_repair.h"
 #include "sim/base/contains.h"
 #include "sim/base/describe.h"
 #include "sim/base/format.h"
@@ -104,6 +105,13 @@ std::string named_effects_file(const std::string& scenario) {
   Problems ignored(scenario);
   const auto name = effects::text_at(read_document(scenario, ignored).value_or(Value()), "effects");
   return name.empty() ? "" : (fs::path(scenario).parent_path() / name).lexically_normal().string();
+}
+
+bool names_database_runtime(const std::string& scenario) {
+  Problems ignored(scenario);
+  return std::ranges::any_of(
+      effects::tables_at(read_document(scenario, ignored).value_or(Value()), "database"),
+      [](const Value& each) { return each.find("runtime") != nullptr; });
 }
 
 /// The user may have edited the old file, so it is kept.
@@ -228,7 +236,14 @@ int test_services(const Settings& settings, const Catalog& catalog) {
   Problems problems(*path);
   Overrides overrides{.sets = settings.sets};
   overrides.sets.emplace_back(R"(effects="")");
-  const auto scenario = load_scenario(*path, catalog, overrides, problems);
+  auto scenario = load_scenario(*path, catalog, overrides, problems);
+  const auto refused_sql = scenario ? "" : model_limit_in(problems.to_text());
+  if (!refused_sql.empty() && !names_database_runtime(*path)) {
+    Problems with_real(*path);
+    overrides.sets.insert(overrides.sets.begin(), R"(database.0.runtime="real")");
+    scenario = load_scenario(*path, catalog, overrides, with_real);
+    if (scenario) problems = with_real;
+  }
   auto file = scenario && is_there(result.effects_file)
                   ? effects::read_effects_file(result.effects_file, problems)
                   : effects::EffectsFile();
@@ -240,6 +255,7 @@ int test_services(const Settings& settings, const Catalog& catalog) {
     return bad_input(format("test: {}: expected a [[program]], found none", *path));
   Workbench bench(*scenario, {arguments->jobs_or_all(), arguments->patience.value_or(30min)});
   bench.file = std::move(*file);
+  use_real_databases(bench, refused_sql);
   if (!AllowPrograms::is_active()) {
     // The effects file may add programs, which the user must see too.
     const auto whole = bench.scenario_of({});
