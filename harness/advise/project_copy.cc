@@ -6,6 +6,7 @@
 
 #include "harness/advise/experiments.h"
 #include "harness/scenario/covers_table.h"
+#include "harness/scenario/without_bans.h"
 
 namespace logquake::scenario::advice {
 namespace {

@@ -62,6 +62,8 @@ Result<advice::RealResult> confirm_example(const std::string& path, const Sympto
   if (!before) return before.error();
   advice::RealResult result{example.file, before->result, confirm::headline_of(*before),
                             before->modelled};
+  // advice.json knows three results, and its text has the fourth.
+  if (before->result == confirm::real_only) result.result = confirm::not_reproduced;
   // Where the real code does not show the harm, its absence after the change proves nothing.
   if (changes == nullptr || before->result != confirm::confirmed || before->findings.empty())
     return result;
@@ -91,7 +93,8 @@ Result<advice::RealResult> confirm_example(const std::string& path, const Sympto
 
 bool can_confirm(const Scenario& scenario) {
   const auto* code = real_code_of(*scenario.catalog);
-  if (const auto problem = code == nullptr ? no_real_code : code->problem(); !problem.empty()) {
+  if (const auto problem = code == nullptr ? no_real_code : code->problem(scenario.document);
+      !problem.empty()) {
     bad_input(problem);
     return false;
   }
@@ -128,8 +131,10 @@ int setup_command(const Settings& settings, const Catalog& catalog) {
   const auto* code = real_code_of(catalog);
   if (code == nullptr) return bad_input(no_real_code);
   const AllowPrograms asked_for;
-  const auto installed = code->install(
-      {settings.kafka_home, [](const std::string& step) { print_error(step + "\n"); }}, catalog);
+  const auto installed =
+      code->install({settings.kafka_home, [](const std::string& step) { print_error(step + "\n"); },
+                     settings.kafka_version, settings.debezium_version},
+                    catalog);
   if (!installed) {
     const auto why = "setup: " + installed.error().message;
     return installed.is(ErrorCode::not_found) ? bad_input(why) : harness_trouble(why);
@@ -179,9 +184,9 @@ int confirm_command(const Settings& settings, const Catalog& catalog) {
                    catalog.program(), shell_quoted(destination.path() + "/real.toml"),
                    result->runs.back().seed));
   }
-  return result->result == confirm::confirmed        ? 0
-         : result->result == confirm::not_reproduced ? 1
-                                                     : 2;
+  return result->result == confirm::confirmed       ? 0
+         : result->result == confirm::unconfirmable ? 2
+                                                    : 1;
 }
 
 }  // namespace logquake::scenario

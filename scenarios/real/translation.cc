@@ -13,13 +13,12 @@
 #include "models/connect/data/json.h"
 #include "reports/plain_text.h"
 #include "scenarios/common/operator_plan.h"
-#include "scenarios/connect/excuses.h"
 #include "scenarios/connect/plan/placed_connector.h"
 #include "scenarios/connect/plan/planned_connectors.h"
 #include "scenarios/connect/workloads/command_workload.h"
-#include "scenarios/kafka/excuses.h"
 #include "scenarios/platform/platform_setup.h"
 #include "scenarios/real/fault_translation.h"
+#include "scenarios/real_database/translation.h"
 #include "sim/base/contains.h"
 #include "sim/base/properties_text.h"
 #include "sim/base/setting_values.h"
@@ -146,10 +145,9 @@ std::string for_installed_debezium(const PlacedConnector& connector, RealTransla
       config.erase(name);
     note("MariaDbConnector in place of MySqlConnector, because the simulated server is MariaDB");
   }
-  if (connector.is_cdc_sink()) {
-    if (auto entry = config.extract("table.name.format"))
-      config["collection.name.format"] = entry.mapped();
-  }
+  // Each release reads one of the two.
+  if (connector.is_cdc_sink() && config.contains("table.name.format"))
+    config["collection.name.format"] = config.at("table.name.format");
   connect::Json settings = connect::Json::Object();
   for (const auto& [name, value] : config) settings.set(name, value);
   connect::Json request = connect::Json::Object();
@@ -161,7 +159,7 @@ std::string for_installed_debezium(const PlacedConnector& connector, RealTransla
 /// Why Connect has to stay a model; empty if it can be real.
 std::string why_connect_is_modelled(const KafkaPlan& plan, const PlannedConnectors& connectors,
                                     const InstalledCode& installed) {
-  if (installed.connectors.empty()) return "`logquake setup --kafka-home` installs no connectors";
+  if (installed.connectors.empty()) return "Debezium is not installed";
   if (plan.cluster.has_schema_registry) return "Confluent's Avro converter is not installed";
   for (const auto* list : {&connectors.declared, &connectors.typed}) {
     for (const auto& connector : *list) {
@@ -197,9 +195,7 @@ void translate_connect(const KafkaPlan& plan, const PlannedConnectors& connector
 void list_modelled(const KafkaPlan& plan, RealTranslation& result) {
   if (!plan.produce.empty() || !plan.consume.empty())
     result.modelled.emplace_back("the workloads' Kafka clients");
-  for (const auto& server : plan.cluster.databases)
-    result.modelled.push_back(
-        format("{} server {}", server.is_postgres ? "PostgreSQL" : "MariaDB", server.node));
+
   for (const auto& [key, title] : {std::pair("streams", "Kafka Streams"),
                                    {"service", "the services"},
                                    {"queue", "RabbitMQ"}}) {
@@ -254,43 +250,10 @@ RealTranslation translate(const Scenario& scenario, std::uint64_t seed,
   result.real.push_back(report::counted(plan.cluster.brokers, "broker") + " and the KRaft quorum");
   if (plan.cluster.connect_workers > 0)
     translate_connect(plan, setup->connectors(), installed, result);
+  real_database::translate_databases(setup->connectors(), struck.nodes(), result);
   list_modelled(plan, result);
   translate_faults(scenario.plan, struck, !plan.cluster.release.features.kraft, result);
   return result;
-}
-
-std::string why_unobservable(const Value& document, const Symptom& harm) {
-  if (harm.stage == "commit" || harm.stage == "replicate")
-    return "it happens in the database, which stays a model";
-  const auto is_of = [&harm](std::string_view system) { return harm.entry.starts_with(system); };
-  if (!runs_real_code(document, "connect") &&
-      (is_of("connect.") || is_of("jdbc.") || is_of("cdc.") || is_of("postgres-cdc.")))
-    return "its cause is in Connect, which stays a model";
-  constexpr auto followed = std::to_array<std::string_view>(
-      {"produce", "consume", "capture", "copy", "leads-to", "availability"});
-  if (contains(followed, harm.stage)) return {};
-  return harm.stage == "checkers"
-             ? "only a checker of the models' inner state sees it"
-             : format("flows of the kind \"{}\" are not followed on real servers", harm.stage);
-}
-
-bool are_same_cause(const std::string& entry, const std::string& other) {
-  // From outside, a repeated row does not show which of two connectors has repeated it.
-  constexpr std::array repeats{excuses::at_least_once.name, causes::at_least_once_offsets.name,
-                               causes::sink_restart.name, causes::source_restart.name};
-  return entry == other || (contains(repeats, entry) && contains(repeats, other));
-}
-
-// The evidence for each exact cause is an event inside a coordinator.
-bool may_show_as(const std::string& exact, const std::string& seen) {
-  using Causes = std::pair<std::string_view, std::string_view>;
-  constexpr auto general =
-      std::to_array<Causes>({{excuses::expired_offset.name, causes::begins_at_earliest.name},
-                             {excuses::expired_offset.name, excuses::begins_at_latest.name},
-                             {excuses::slow_poll.name, causes::at_least_once_commits.name},
-                             {excuses::slow_transaction.name, causes::client_error.name},
-                             {causes::expired_transactional_id.name, causes::client_error.name}});
-  return contains(general, Causes(exact, seen));
 }
 
 }  // namespace logquake::scenario::real

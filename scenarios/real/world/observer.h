@@ -19,8 +19,16 @@ namespace logquake::scenario::real {
 inline constexpr std::string_view observer_node = "observer-1";
 
 struct ConnectorState {
+  /// The operator restarts a failed task, which then counts as running until it fails again.
+  static constexpr Duration restart_cycle = 30s;
+
   Instant at{};         // of the request
   std::string trouble;  // empty if the connector and all its tasks run, or were paused or stopped
+  Instant last_running{};
+  // The latest series of errors that follow each other within a restart cycle.
+  std::string error{};
+  Instant first_error{};
+  Instant last_error{};
 };
 
 /// What the observer and the world share.

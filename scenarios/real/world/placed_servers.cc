@@ -7,6 +7,7 @@
 #include "scenarios/common/nodes.h"
 #include "scenarios/kafka/views/cluster_view.h"
 #include "scenarios/real/plan/launches.h"
+#include "scenarios/real/world/broker_messages.h"
 #include "scenarios/real/world/broker_port.h"
 #include "scenarios/real/world/rest_port.h"
 #include "scenarios/user_programs/workloads/stream_bytes.h"
@@ -54,11 +55,16 @@ std::shared_ptr<RealServers> place_real_brokers(sim::Simulation& simulation,
   const auto brokers =
       std::make_shared<RealServers>(simulation, kafka_programs(placement.real, plan),
                                     std::vector<ProgramPlan>(), std::vector<Door>());
-  const auto traffic = std::make_shared<BrokerTraffic>(BrokerTraffic{
-      plan.cluster.release, {placement.seen, &placement.seen->cluster}, std::move(faults)});
-  brokers->context().server_protocol = [traffic](sim::Node& node, std::uint16_t port,
-                                                 const std::string& peer) {
-    return port == controller_port ? nullptr : broker_port(traffic, node.name(), peer);
+  const auto traffic =
+      std::make_shared<BrokerTraffic>(BrokerTraffic{plan.cluster.release,
+                                                    {placement.seen, &placement.seen->cluster},
+                                                    std::move(faults),
+                                                    !placement.real.replays_old_journal});
+  brokers->context().server_protocol = [traffic, is_old = placement.real.replays_old_journal](
+                                           sim::Node& node, std::uint16_t port,
+                                           const std::string& peer) {
+    if (port == controller_port) return is_old ? nullptr : quorum_port();
+    return broker_port(traffic, node.name(), peer);
   };
   brokers->place(nullptr);
   auto& injector = simulation.injector();
@@ -84,8 +90,10 @@ std::shared_ptr<RealServers> place_real_workers(sim::Simulation& simulation,
   const auto workers = std::make_shared<RealServers>(
       simulation, worker_programs(placement.real, placement.setup.plan), placement.programs,
       std::move(doors));
-  workers->context().server_protocol = [](sim::Node& node, std::uint16_t, const std::string& peer) {
-    return topic_part(peer) == "connect" ? nullptr : rest_port(node.name());
+  workers->context().server_protocol = [is_old = placement.real.replays_old_journal](
+                                           sim::Node& node, std::uint16_t,
+                                           const std::string& peer) {
+    return topic_part(peer) == "connect" ? nullptr : rest_port(node.name(), !is_old);
   };
   workers->place(placement.may_workers_start);
   simulation.injector().add_action(std::string(stop_worker_action),
@@ -171,6 +179,7 @@ std::vector<std::shared_ptr<RealServers>> place_servers(sim::Simulation& simulat
   } else {
     place_modelled_workers(simulation, placement);
   }
+  for (const auto& servers : real) servers->hide_logs_below(placement.real.log_level);
   add_roles(simulation, plan.cluster, placement.seen);
   return real;
 }
