@@ -85,16 +85,19 @@ Status read_share(const std::string& value, Ratio& share) {
 Status read_option(const std::string& key, const std::string& value,
                    const std::vector<std::string>& brokers, RequestFault& fault) {
   if (key == "error") return read_error(value, fault.error);
-  if (key == "delay") return read_duration(value, fault.delay);
+  fault.holds_request |= key == "hold";
+  if (key == "delay" || key == "hold") return read_duration(value, fault.delay);
   if (key == "for") return read_duration(value, fault.duration);
   if (key == "share") return read_share(value, fault.share);
   if (key == "count") {
     fault.count = parse_number<std::int32_t>(value);
     if (value != "all" && fault.count.value_or(0) < 1)
       return expected("a number from 1 to 2147483647, or all", value);
+  } else if (key == "drop" && value == "request") {
+    fault.drop = RequestFault::Drop::request;
   } else if (key == "drop") {
     if (value != "response" && value != "connection")
-      return expected("response or connection", value);
+      return expected("request, response or connection", value);
     fault.drop =
         value == "response" ? RequestFault::Drop::response : RequestFault::Drop::connection;
   } else if (key == "broker") {
@@ -116,9 +119,9 @@ Status read_option(const std::string& key, const std::string& value,
 
 Result<RequestFault> read(std::string_view text, const std::vector<std::string>& brokers) {
   const std::vector<std::string> keys{"error", "delay",  "drop",   "count", "share",
-                                      "for",   "broker", "client", "topic"};
+                                      "for",   "broker", "client", "topic", "hold"};
   constexpr std::string_view effects =
-      "error=NAME, delay=DURATION, drop=response or drop=connection";
+      "error=NAME, delay=DURATION, hold=DURATION, drop=request, drop=response or drop=connection";
   const auto api = parse_client_api(take_word(text));
   if (!api) return api.error();
   RequestFault fault{.api = *api};
@@ -133,8 +136,10 @@ Result<RequestFault> read(std::string_view text, const std::vector<std::string>&
     if (const auto done = read_option(key, word.substr(key.size() + 1), brokers, fault); !done)
       return invalid(format("{}: {}", key, done.error().message));
   }
-  if (!given.contains("error") && !given.contains("delay") && !given.contains("drop"))
+  if (!given.contains("error") && fault.delay == Duration::zero() && !given.contains("drop"))
     return invalid(format("expected {}", effects));
+  if (given.contains("delay") && given.contains("hold"))
+    return invalid("expected delay or hold, found both");
   if (given.contains("error") && given.contains("drop"))
     return invalid("a dropped response carries no error: expected error or drop, found both");
   if (!given.contains("count") && !given.contains("share") && !given.contains("for"))

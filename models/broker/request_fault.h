@@ -18,7 +18,7 @@ inline constexpr std::string_view fail_requests_action = "fail-requests";
 inline constexpr std::string_view clear_request_faults_action = "clear-request-faults";
 
 struct RequestFault {
-  enum class Drop : std::uint8_t { nothing, response, connection };
+  enum class Drop : std::uint8_t { nothing, response, connection, request };
 
   ApiKey api{};
   ErrorCode error = ErrorCode::none;
@@ -31,6 +31,7 @@ struct RequestFault {
   std::string broker{};  // a node or a role
   std::string client{};  // a client.id or a node; may end with "*"
   std::string topic{};
+  bool holds_request = false;  // `delay` comes before the request is executed
 };
 
 /// The API of that name, in any case, if clients can send it. Errors: invalid_argument.

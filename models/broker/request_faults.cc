@@ -28,6 +28,10 @@ std::string RequestFailed::sentence() const {
                                                    : joined(partitions));
   const auto late = delay > Duration::zero() ? " after " + logquake::to_text(delay) : "";
   if (drop == "response") return format("{} drops its response to {} (injected)", node, request);
+  if (drop == "request")
+    return format("{} disconnects{} instead of executing {} (injected)", node, late, request);
+  if (is_held && drop.empty() && error == ErrorCode::none)
+    return format("{} executes {} only{} (injected)", node, request, late);
   if (drop == "connection")
     return format("{} disconnects{} instead of answering {} (injected)", node, late, request);
   return format("{} answers {}{}{} (injected)", node, request,

@@ -28,8 +28,9 @@ struct RequestFailed {
   std::string client;
   ErrorCode error{};
   Duration delay{};
-  std::string drop{};                     // "response", "connection" or empty
+  std::string drop{};                     // "request", "response", "connection" or empty
   std::vector<std::string> partitions{};  // of a Produce or Fetch
+  bool is_held = false;                   // `delay` comes before the execution; not hashed
   LOGQUAKE_FIELDS(node, api, client, error, delay, drop, partitions);
   std::string sentence() const;
 };

@@ -424,7 +424,8 @@ bool can_fail(const sim::Payload& request, const RequestFault& fault) {
   if (fault.error == ErrorCode::none) {
     const auto* produce = request.as<ProduceRequest>();
     // With acks=0 there is no response to delay or to drop.
-    if (produce != nullptr && produce->acks == 0 && fault.drop != RequestFault::Drop::connection)
+    if (produce != nullptr && produce->acks == 0 && fault.drop != RequestFault::Drop::connection &&
+        fault.drop != RequestFault::Drop::request && !fault.holds_request)
       return false;
     if (fault.topic.empty()) return true;
   }

@@ -31,10 +31,14 @@ std::vector<std::string> partitions_hit(const sim::Payload& body, const std::str
   return names;
 }
 
-void hold_response(sim::Node& node, sim::Connection& connection, const ArmedRequestFault& fault) {
+void wait_for_delay(sim::Node& node, const ArmedRequestFault& fault) {
   for (auto left = fault.rule.delay; left > Duration::zero() && !fault.is_cleared;
        left -= cleared_fault_poll)
     node.sleep_for(std::min(left, cleared_fault_poll));
+}
+
+void hold_response(sim::Node& node, sim::Connection& connection, const ArmedRequestFault& fault) {
+  if (!fault.rule.holds_request) wait_for_delay(node, fault);
   // Responses come in order (K-WIRE-7), so no later request on this connection can be answered.
   while (fault.rule.drop == RequestFault::Drop::response && !fault.is_cleared) {
     const auto ignored = connection.receive(cleared_fault_poll);
@@ -60,9 +64,14 @@ Answer FaultyDispatch::dispatch(const RequestEnvelope& request,
   RequestFailed fact{node.name(), std::string(name_of(rule.api)), request.client_id, rule.error,
                      rule.delay};
   if (drops) fact.drop = rule.drop == RequestFault::Drop::response ? "response" : "connection";
+  const bool is_lost = rule.drop == RequestFault::Drop::request;
+  if (is_lost) fact.drop = "request";
+  fact.is_held = rule.holds_request;
   fact.partitions = partitions_hit(body, rule.topic);
   const auto recorded = node.record(fact, fault->cause);
 
+  if (rule.holds_request || is_lost) wait_for_delay(node, *fault);
+  if (is_lost) return {Answer::Kind::close, {}};
   Answer answer;
   if (rule.error == ErrorCode::none) {
     answer = dispatcher.dispatch(request, context);
@@ -77,7 +86,8 @@ Answer FaultyDispatch::dispatch(const RequestEnvelope& request,
   node.set_cause(recorded);
   // With acks=0, closing the connection is how a broker reports an error.
   const auto* produce = body.as<ProduceRequest>();
-  if (drops || (produce != nullptr && produce->acks == 0)) return {Answer::Kind::close, {}};
+  if (drops || (produce != nullptr && produce->acks == 0 && rule.error != ErrorCode::none))
+    return {Answer::Kind::close, {}};
   return answer;
 }
 

@@ -106,6 +106,7 @@ class BrokerPort : public Interpreter {
                                        is_of_broker ? kafka::ErrorCode::none : fault->rule.error,
                                        {},
                                        drop == Drop::nothing    ? ""
+                                       : drop == Drop::request  ? "request"
                                        : drop == Drop::response ? "response"
                                                                 : "connection"});
     return fault;
@@ -113,6 +114,10 @@ class BrokerPort : public Interpreter {
 
   void take_request(const kafka::RequestEnvelope& request, Passage& passage) {
     Open open{request, false, false, fault_for(request, false, passage), request.body};
+    if (open.fault && open.fault->rule.drop == kafka::RequestFault::Drop::request) {
+      passage.hang_up.emplace();
+      return;
+    }
     // A real broker refuses a client without a name, and the models leave it out.
     if (const auto* hello = request.body.as<kafka::ApiVersionsRequest>();
         hello != nullptr && hello->client_software_name.empty())
