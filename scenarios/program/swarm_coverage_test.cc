@@ -54,6 +54,8 @@ std::map<std::string, std::string> exemptions() {
        "database.trust, effects.consumers, effects.every, effects.input, effects.malformed_topic, "
        "effects.rounds, program.entrypoint, program.image, stub.protocol, "
        "stub.port, stub.route, stub.status, produce.avro_schema, produce.headers"},
+      {"they test real client libraries; conformance/programs draws them",
+       "retriable_faults.apis, retriable_faults.hold_transactions, retriable_faults.longest_delay"},
       {"accepted and listed as left out, but not simulated",
        "/connection.restart.on.errors, /flush.max.retries, /table.naming.strategy, "
        "/use.reduction.buffer, /column.propagate.source.type, /connect.keep.alive, "

@@ -1,5 +1,6 @@
 logquake_library(program_traffic
   SOURCES
+    checkers/client_api.cc
     checkers/connection_leaks.cc
     checkers/early_commits.cc
     checkers/lasting_lag.cc
@@ -10,9 +11,15 @@ logquake_library(program_traffic
     code_changes.cc
     ledger/program_records.cc
     program_attacks.cc
+    retriable_faults.cc
     system.cc
     views/activity.cc
+    views/committed_logs.cc
     views/consumer_lag.cc
+    views/driver_history.cc
+    views/driver_reads.cc
+    views/driver_report.cc
+    views/driver_sends.cc
     views/processes.cc
     views/seen_clients.cc
     views/sql_failures.cc

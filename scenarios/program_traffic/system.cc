@@ -10,9 +10,11 @@
 
 #include "harness/scenario/thread_reader.h"
 #include "scenarios/program_traffic/checkers/checkers.h"
+#include "scenarios/program_traffic/checkers/client_api.h"
 #include "scenarios/program_traffic/code_changes.h"
 #include "scenarios/program_traffic/excuses.h"
 #include "scenarios/program_traffic/program_attacks.h"
+#include "scenarios/program_traffic/retriable_faults.h"
 #include "scenarios/program_traffic/wire/observer.h"
 #include "scenarios/program_traffic/world/traffic_world.h"
 #include "scenarios/user_programs/system.h"
@@ -56,7 +58,9 @@ traffic::CatchUp::Options catch_up_options(const Value& root) {
     options.settle = 1s;
   const auto is_leads_to = [](const Value& table) {
     const auto* checker = table.find("checker");
-    return checker == nullptr || checker->text() == "leads-to";  // `forbid` has no checker
+    // `forbid` has no checker, and `client-api` also knows what it waits for.
+    return checker == nullptr || checker->text() == "leads-to" ||
+           checker->text() == traffic::client_api_name;
   };
   const auto* expected = root.find("expect");
   options.expects_only_leads_to =
@@ -91,8 +95,10 @@ std::set<std::string> checked_by_output(const Value& root,
 
 class TrafficPart : public Part {
  public:
-  TrafficPart(const Value& root, std::vector<ProgramPlan> programs, const KafkaPlan& plan)
+  TrafficPart(const Value& root, std::vector<ProgramPlan> programs, const KafkaPlan& plan,
+              std::optional<traffic::RetriableFaults> retriable)
       : programs_(std::move(programs)),
+        retriable_(std::move(retriable)),
         plan_(plan),
         checked_by_output_(checked_by_output(root, programs_)),
         options_(catch_up_options(root)),
@@ -103,9 +109,14 @@ class TrafficPart : public Part {
   bool add_workload(const std::string& /*type*/, TableReader& /*parameters*/) override {
     return false;
   }
-  bool add_checker(const std::string& /*name*/, TableReader& /*parameters*/,
-                   std::optional<CheckerFactory>& /*made*/) override {
-    return false;
+  bool add_checker(const std::string& name, TableReader& parameters,
+                   std::optional<CheckerFactory>& made) override {
+    if (name != traffic::client_api_name || programs_.empty() || plan_.cluster.brokers == 0)
+      return false;
+    const auto expected = traffic::read_client_api(parameters);
+    options_.recovery = std::max(options_.recovery.value_or(0s), expected.recovery);
+    made = traffic::client_api_checker(expected);
+    return true;
   }
 
   std::vector<CheckerFactory> checkers() const override {
@@ -120,6 +131,8 @@ class TrafficPart : public Part {
   void add_targets(FaultTargets& targets) const override {
     auto attacked = programs_;
     std::erase_if(attacked, [](const ProgramPlan& program) { return program.is_spared; });
+    if (retriable_)
+      return traffic::use_retriable_faults(*retriable_, attacked, plan_.cluster, targets);
     if (attacked.empty()) return;
     if (has_traffic()) traffic::add_program_attacks(attacked, plan_.cluster, targets);
     traffic::add_program_errors(attacked, plan_.cluster, targets);
@@ -130,7 +143,8 @@ class TrafficPart : public Part {
 
   // Only an upper bound: the world decides when to stop waiting.
   Duration further_settle() const override {
-    return is_awaited() ? 2 * traffic::CatchUp::longest_client_timeout + options_.within
+    return is_awaited() ? 2 * traffic::CatchUp::longest_client_timeout + options_.within +
+                              options_.recovery.value_or(0s)
                         : Duration::zero();
   }
 
@@ -150,6 +164,7 @@ class TrafficPart : public Part {
   }
 
   std::vector<ProgramPlan> programs_;
+  std::optional<traffic::RetriableFaults> retriable_;
   const KafkaPlan& plan_;
   std::set<std::string> checked_by_output_;
   traffic::CatchUp::Options options_;
@@ -174,7 +189,8 @@ std::vector<Door> observed_doors(std::vector<Door> doors) {
 System program_traffic_system() {
   const auto read = [](TableReader& root, SharedSetup& setup) {
     setup.doors = [plain = setup.doors] { return observed_doors(plain()); };
-    return std::make_unique<TrafficPart>(root.table_value(), programs_in(setup), setup.plan);
+    return std::make_unique<TrafficPart>(root.table_value(), programs_in(setup), setup.plan,
+                                         traffic::read_retriable_faults(root, setup.plan.cluster));
   };
   const auto follow_fetches = [](report::Threads& threads) {
     const auto fetches =
@@ -185,7 +201,9 @@ System program_traffic_system() {
   std::vector<Choice> choices;
   for (const auto& each : traffic_checkers)
     choices.push_back({std::string(each.name), std::string(each.about)});
+  choices.push_back(traffic::client_api_keys());
   return {.read = read,
+          .keys = {traffic::retriable_faults_keys()},
           .checkers = std::move(choices),
           .excuses = list_of(excuses::of_programs),
           .facts = sim::shapes_of<ProgramTrafficFacts>,

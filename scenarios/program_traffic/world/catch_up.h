@@ -16,6 +16,7 @@ class CatchUp {
     std::optional<Duration> settle{};    // if the scenario gives it
     bool expects_only_leads_to = false;  // then the ledger knows all that is awaited
     Duration within{};                   // the longest of any `leads-to`
+    std::optional<Duration> recovery{};  // that of `client-api`, if the scenario expects it
   };
   struct Sample {
     Instant now{};

@@ -7,6 +7,7 @@
 
 #include "scenarios/program_traffic/excuses.h"
 #include "scenarios/program_traffic/views/activity.h"
+#include "scenarios/program_traffic/views/driver_history.h"
 #include "scenarios/program_traffic/views/seen_clients.h"
 
 namespace logquake::scenario::traffic {
@@ -25,7 +26,11 @@ class TrafficWorld : public World {
         seen_(platform.listening(std::make_shared<SeenClients>())),
         has_servers_(has_servers),
         checked_by_output_(std::move(checked_by_output)),
-        catch_up_(options) {}
+        recovery_(options.recovery.value_or(0s)),
+        has_other_checks_(!options.expects_only_leads_to),
+        catch_up_(options) {
+    if (options.recovery) drivers_ = sim::SharedView<DriverHistory>().fed_by(simulation_.trace());
+  }
 
   void start_load() override {}
   bool load_done() const override { return true; }
@@ -45,6 +50,7 @@ class TrafficWorld : public World {
                                   .missing = outputs_->count(),
                                   .has_had_faults = processes_->has_had_faults(),
                                   .have_all_exited = have_all_exited()});
+    if (drivers_) is_over_ = are_drivers_done(now);
     return is_over_;
   }
 
@@ -88,6 +94,13 @@ class TrafficWorld : public World {
   }
 
  private:
+  /// Drivers say what they still wait for, so nothing has to be guessed from their silence.
+  bool are_drivers_done(Instant now) const {
+    if (!drivers_->unfinished().empty())
+      return now - processes_->healed_at().value_or(now) >= recovery_;
+    return is_over_ || (lag_->behind().empty() && outputs_->count().all == 0 && !has_other_checks_);
+  }
+
   report::LinkStatus status_of(const ProgramPlan& program, const std::vector<Lag>& lags) const {
     using enum report::LinkState;
     auto status = activity_->failures().status("program " + program.name);
@@ -151,6 +164,9 @@ class TrafficWorld : public World {
   std::shared_ptr<const SeenClients> seen_;
   bool has_servers_;
   std::set<std::string> checked_by_output_;
+  std::shared_ptr<const DriverHistory> drivers_;  // null without `client-api`
+  Duration recovery_;
+  bool has_other_checks_;
   // The runner polls is_settled(); a timer of our own would change the run.
   mutable CatchUp catch_up_;
   mutable Instant next_sample_{};
