@@ -98,6 +98,7 @@ class BrokerPort : public Interpreter {
                                        is_of_broker ? kafka::ErrorCode::none : fault->rule.error,
                                        {},
                                        drop == Drop::nothing    ? ""
+                                       : drop == Drop::request  ? "request"
                                        : drop == Drop::response ? "response"
                                                                 : "connection"});
     return fault;
@@ -109,6 +110,10 @@ class BrokerPort : public Interpreter {
     if (const auto range = traffic_->release.handled_versions(request.api_key);
         range && traffic_->negotiates_versions)
       open.request.api_version = std::min(kafka::version_of(request), range->max);
+    if (open.fault && open.fault->rule.drop == kafka::RequestFault::Drop::request) {
+      passage.hang_up.emplace();
+      return;
+    }
     // A real broker refuses a client without a name, and the models leave it out.
     if (const auto* hello = request.body.as<kafka::ApiVersionsRequest>();
         hello != nullptr && hello->client_software_name.empty())
