@@ -101,6 +101,10 @@ std::string read_debezium(const Value& document, TableReader& table, bool is_rea
     table.fail_expected("debezium", "a version such as \"3.3\"");
     return {};
   }
+  if (const auto* release = table.table_value().find("debezium_release");
+      release != nullptr && (is_real || !table.has("debezium")) &&
+      connect::parse_debezium_version(release->text()))
+    return release->text();
   return is_real && !table.has("plugins") ? connect::newest_debezium : version;
 }
 

@@ -32,6 +32,20 @@ std::filesystem::path complete_folder(std::string_view product, const std::strin
              : folder;
 }
 
+/// "3.3.2" for "3.3", if `setup` has added it; otherwise empty.
+std::string added_debezium(const std::string& version) {
+  std::string newest;
+  std::error_code error;
+  for (std::filesystem::directory_iterator each(release_folder({}, {}).parent_path(), error), end;
+       !error && each != end; each.increment(error)) {
+    const auto name = each->path().filename().string();
+    if ((name + ".").starts_with(format("debezium-{}.", version)) &&
+        std::isdigit(static_cast<unsigned char>(name.back())) != 0)
+      newest = std::max(newest, name.substr(name.find('-') + 1));
+  }
+  return newest;
+}
+
 }  // namespace
 
 Releases Releases::of(const Value& document) {
@@ -39,7 +53,9 @@ Releases Releases::of(const Value& document) {
     const auto* value = document.find(table) == nullptr ? nullptr : document.find(table)->find(key);
     return value == nullptr ? std::string() : value->text();
   };
-  const auto debezium = text_at("connect", "debezium_release");
+  auto debezium = text_at("connect", "debezium_release");
+  if (const auto own = text_at("connect", "debezium"); debezium.empty() && !own.empty())
+    debezium = added_debezium(own.substr(0, own.find(".Final")));
   return {text_at("cluster", "release"), debezium.substr(0, debezium.find(".Final"))};
 }
 
