@@ -64,6 +64,7 @@ class Adviser {
       add_examples();
       advice_.questions =
           questions_about(scenario_, matrix_experiments_, request_.first_seed, request_.seeds);
+      matrix_experiments_.limit_runs(INT64_MAX);
     }
     advice_.seeds = std::ssize(original_);
     advice_.flows = flows_in(original_);

@@ -18,7 +18,8 @@ class ProjectCopy {
  public:
   ProjectCopy() {
     std::error_code error;
-    auto name = (fs::canonical(fs::temp_directory_path(error), error) / "logquake-XXXXXX").string();
+    auto name = (fs::canonical(fs::temp_directory_path(error), error) / "logquake-").string() +
+                std::string(6, 'X');
     if (!error && ::mkdtemp(name.data()) != nullptr) root_ = name;
   }
   ProjectCopy(const ProjectCopy&) = delete;

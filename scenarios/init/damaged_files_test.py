@@ -3,6 +3,7 @@
 A cut that leaves a well-formed file, such as one between two lines of YAML, gives another valid
 project. So files are cut to nothing, inside the key of the lossy setting, and before its value.
 """
+from __future__ import annotations
 
 import os
 import re
