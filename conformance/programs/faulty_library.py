@@ -81,11 +81,11 @@ class FaultyConsumer(confluent_kafka.Consumer):  # type: ignore[misc]
         super().subscribe(topics, on_assign=assign, on_revoke=on_revoke)
 
     def poll(self, timeout: float) -> Any:
+        if BUG == "slow":
+            time.sleep(0.5)
         message = super().poll(timeout)
         if message is None or strikes("skips"):
             return None
-        if BUG == "slow":
-            time.sleep(0.5)
         if strikes("repeats"):
             self.seek(confluent_kafka.TopicPartition("in", message.partition(), message.offset()))
         if strikes("stalls"):

@@ -36,7 +36,8 @@ bool DriverReads::on_report(const DriverReport& report, const CommittedLogs& log
     judge_record(report, position, logs, problems);
     position = {
         .is_assigned = position.is_assigned, .next = report.offset + 1, .fact = report.fact};
-    if (shared.delivered.insert(report.offset).second) shared.progressed = report.at;
+    if (shared.delivered.insert(report.offset).second)
+      groups_[consumer->second.group].progressed = report.at;
     ++delivered_;
   } else if (!shared.ever_committed.contains(report.offset)) {
     problems.push_back(
@@ -126,7 +127,7 @@ void DriverReads::add_unfinished(Instant healed, const CommittedLogs& logs,
                     record.offset, partition,
                     is_passed ? format(", but has committed offset {}", shared.committed) : ""),
              {record.fact}});
-        if (!is_passed) problems.back().progressed = shared.progressed;
+        if (!is_passed) problems.back().progressed = group.progressed;
         break;
       }
     }

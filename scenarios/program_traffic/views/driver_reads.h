@@ -44,12 +44,12 @@ class DriverReads {
     std::set<std::int64_t> ever_committed;
     std::int64_t start = 0;  // auto.offset.reset may skip what is below
     std::set<std::int64_t> delivered;
-    std::optional<Instant> progressed;
   };
   struct Group {
     std::set<std::string> topics;
     std::set<std::string> machines;
     std::map<std::string, GroupPartition> partitions;
+    std::optional<Instant> progressed;  // in any partition: a backlog is read one after another
   };
 
   static void judge_record(const DriverReport& report, const Position& position,
