@@ -144,6 +144,8 @@ std::string ProgramJournal::encode() const {
   VarintWriter out;
   std::int64_t previous = 0;
   for (const auto& turn : turns_) write_turn(out, turn, std::exchange(previous, turn.at));
+  // Under the checksum too: one flipped bit turns the "3" of the first line into a valid "2".
+  if (version >= 3) out.bytes += static_cast<char>(version);
   return format("{}{}\n", program_journal_magic, version) + compress_turns(out.bytes);
 }
 
@@ -157,8 +159,12 @@ Result<ProgramJournal> ProgramJournal::decode(std::string_view file) {
   if (journal.version == 0)
     return Error{ErrorCode::corrupt, "has a format that this version of logquake cannot read"};
   const Error damaged{ErrorCode::corrupt, "is damaged or truncated"};
-  const auto plain = uncompress_turns(file.substr(file.find('\n') + 1));
+  auto plain = uncompress_turns(file.substr(file.find('\n') + 1));
   if (!plain) return damaged;
+  if (journal.version >= 3) {
+    if (!plain->ends_with(static_cast<char>(journal.version))) return damaged;
+    plain->pop_back();
+  }
   for (VarintReader in{*plain}; !in.rest.empty();) {
     auto turn = read_turn(in, journal.turns_.empty() ? 0 : journal.turns_.back().at);
     if (!turn) return damaged;
