@@ -21,6 +21,7 @@ struct FoundTopic {
   std::string file;
   std::vector<std::string> variables{};
   bool is_development = false;
+  bool may_not_run = false;
 };
 
 void add_deployed_topics(const Project& project, std::vector<FoundTopic>& found, Draft& draft) {
@@ -66,15 +67,24 @@ bool is_development_code(const config::SourceCode& code, const config::TopicDefi
           (has_development_name(origin) || has_match(origin, R"(compose|^\.env)")));
 }
 
+/// Spring creates a bean's topic at each start, and a script runs its top level. A function may never be called.
+bool is_in_function(const config::SourceCode& code, const config::TopicDefinition& topic) {
+  const auto lines = config::all_matches(code.text(), R"([^\n]*\n|[^\n]+)");
+  const auto line = static_cast<std::size_t>(topic.at.place.line) - 1;
+  return !has_match(code.text(), R"(@Bean\b|TopicBuilder)") && line < lines.size() &&
+         has_match(lines[line].groups[0], R"(^\s)");
+}
+
 std::vector<FoundTopic> find_topics(const Project& project, const DraftedCluster& cluster,
                                     Draft& draft) {
   std::vector<FoundTopic> found;
   add_deployed_topics(project, found, draft);
-  const auto add = [&](config::TopicDefinition topic, const std::string& file,
-                       bool is_development) {
+  const auto add = [&](config::TopicDefinition topic, const std::string& file, bool is_development,
+                       bool may_not_run = false) {
     topic.parts.erase(file);
     if (!topic.name.empty())
-      found.push_back({topic, file, {topic.parts.begin(), topic.parts.end()}, is_development});
+      found.push_back(
+          {topic, file, {topic.parts.begin(), topic.parts.end()}, is_development, may_not_run});
     else if (!file.ends_with(".md"))
       draft.skipped(
           format("{}:{}: a topic whose name cannot be resolved{}", file, topic.at.place.line,
@@ -90,7 +100,7 @@ std::vector<FoundTopic> find_topics(const Project& project, const DraftedCluster
   add_scripts(R"((\.sh|Makefile)$)");
   for (const auto& code : project.symbols.codes) {
     for (const auto& topic : topics_in_code(code, project.symbols))
-      add(topic, code.part(), is_development_code(code, topic));
+      add(topic, code.part(), is_development_code(code, topic), is_in_function(code, topic));
   }
   add_scripts(R"((?i)readme\.md$)");
   if (cluster.is_local) {
@@ -116,9 +126,8 @@ DraftTable table_of_topic(const FoundTopic& topic, const DraftedCluster& cluster
   if (topic.is_development) table.keys.emplace_back("development", "true");
   if (topic.is_development ? !cluster.is_assumed : has_unreadable_replicas(topic.definition))
     table.keys.emplace_back("replicas", std::to_string(cluster.safe_replicas()));
-  // Code creates a topic only if it runs with that option, and only if nobody has created it before.
   if (const auto replicas = parse_number<int>(topic.definition.replicas);
-      cluster.is_assumed && !topic.is_development && config::is_source_file(topic.file) &&
+      cluster.is_assumed && !topic.is_development && topic.may_not_run &&
       !has_unreadable_replicas(topic.definition) && replicas > 0 && replicas < 3) {
     table.keys.emplace_back("replicas", "3");
     table.alternatives.push_back({"replicas",
