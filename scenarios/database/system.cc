@@ -15,6 +15,7 @@
 #include "scenarios/database/plan/database_part.h"
 #include "scenarios/database/plan/database_reader.h"
 #include "scenarios/database/plan/replica_reader.h"
+#include "scenarios/database/views/observed_database.h"
 #include "scenarios/database/workloads/sql_workload.h"
 #include "scenarios/database/world/database_world.h"
 
@@ -122,7 +123,8 @@ System database_system() {
           .defects = list_of(database::database_defects),
           .probes = list_of(database::database_probes),
           .yield_sites = list_of(database::database_yield_sites),
-          .facts = sim::shapes_of<database::DatabaseFacts, database::ReplicaFacts>,
+          .facts = sim::shapes_of<database::DatabaseFacts, database::ReplicaFacts,
+                                  sim::FactList<ledger::RealDatabaseOpened>>,
           .title_of = database::title_of,
           .remedies = database_remedies,
           .store_world = make_store_world<DatabaseWorld>};

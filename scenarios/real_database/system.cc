@@ -128,8 +128,8 @@ System real_database_system() {
       .checkers = {{real_database::recovery_checker_name,
                     "a real database comes back after the faults with all its commits, unless a "
                     "setting or a damaged disk explains a loss"}},
-      .facts = sim::shapes_of<sim::FactList<ledger::RealDatabaseOpened, real_database::RowsDamaged,
-                                            real_database::StaysBroken>>,
+      .facts =
+          sim::shapes_of<sim::FactList<real_database::RowsDamaged, real_database::StaysBroken>>,
       .import_configuration = make_images_absolute};
 }
 

@@ -171,7 +171,10 @@ int test_with(Workbench& bench, TestResult result, const std::vector<Sample>& sa
     return Interruption::has_come() ? exit_code_of(report::Verdict::unknown) : 0;
   }
   const auto examples = run_campaign(bench, inputs, seeds, result);
-  if (!Interruption::has_come()) save_observed_clients(bench);
+  // A repeated test, as in CI, leaves no file that nothing reads.
+  if (!Interruption::has_come() &&
+      (saves || is_there(fs::path(result.scenario).replace_filename("logquake.toml"))))
+    save_observed_clients(bench);
   result.created = bench.created;
   const auto& document = bench.scenario().document;
   if (document.find("expect") != nullptr || document.find("fault") != nullptr)
