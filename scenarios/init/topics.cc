@@ -194,6 +194,7 @@ void report_unread_definitions(const Project& project, const std::vector<FoundTo
     if (read.contains(name) || has_development_name(name) ||
         reported.find(name + ":") != std::string::npos ||
         (config::is_source_file(name) && !name.ends_with(".tf")) ||
+        has_match(name, R"((^|/)logquake[^/]*\.toml$)") ||
         !has_match(name + file->text.text, "(?i)kafka|topic|msk|broker|insync") ||
         has_match(
             file->text.text,
