@@ -80,8 +80,9 @@ std::optional<std::string> read_project_file(const std::string& path) {
 Sources project_pages() {
   const std::filesystem::path root = LOGQUAKE_SOURCE_DIR;
   Sources pages;
-  for (const auto* path : {"README.md", "README.ko.md", "CHANGELOG.md", "CONTRIBUTING.md",
-                           "reports/page/README.md", "reports/page/data-format.md"})
+  for (const auto* path :
+       {"README.md", "README.ko.md", "CHANGELOG.md", "CONTRIBUTING.md", "benchmarks/README.md",
+        "reports/page/README.md", "reports/page/data-format.md"})
     pages.push_back({path, read_project_file(path).value()});
   for (const std::string folder : {"docs", "examples", "conformance"}) {
     for (const auto& entry : std::filesystem::recursive_directory_iterator(root / folder)) {
@@ -122,10 +123,22 @@ TEST(ProjectPages, NameWhatIsThere) {
   }
 }
 
+TEST(ProjectPages, TheManualHasFewerThan50000Words) {
+  int words = 0;
+  for (const auto& page : project_pages()) {
+    if (std::filesystem::path(page.path).parent_path() != "docs") continue;
+    std::istringstream text(page.text);
+    for (std::string word; text >> word;) ++words;
+  }
+
+  EXPECT_LT(words, 50000);
+}
+
 TEST(ProjectPages, AreAllLinkedFromAShortReadme) {
   const auto readme = read_project_file("README.md").value();
 
   EXPECT_LE(readme.size(), 6500U);
+  EXPECT_LE(read_project_file("README.ko.md").value().size(), 6500U);
   for (const auto& page : project_pages()) {
     if (std::filesystem::path(page.path).parent_path() != "docs") continue;
     EXPECT_NE(readme.find("](" + page.path + ")"), std::string::npos) << page.path;

@@ -1,5 +1,7 @@
 // manual: the command reference, as a man page or as Markdown.
+#include <algorithm>
 #include <cctype>
+#include <set>
 
 #include "harness/cli/commands.h"
 #include "harness/cli/help.h"
@@ -114,16 +116,44 @@ std::string synopsis_of(const Command& command, const Catalog& catalog) {
   return command.flags.empty() ? text : text + " [OPTIONS]";
 }
 
+/// An option that several commands take is described once, after the commands.
+bool is_shared_option(std::string_view name) {
+  return std::ranges::count_if(all_commands(), [&](const Command& command) {
+           return std::ranges::count(command.flags, name) > 0;
+         }) > 1;
+}
+
+void write_option(ManualWriter& page, const Flag& flag) {
+  page.row(format("{}{}{}", flag.spelled(), flag.type.empty() ? "" : " ", flag.type), flag.about);
+}
+
+void write_shared_options(ManualWriter& page) {
+  std::set<std::string_view> names;
+  for (const auto& command : all_commands())
+    names.insert(command.flags.begin(), command.flags.end());
+  page.section("Shared options");
+  page.table("Option");
+  for (const auto name : names) {
+    if (is_shared_option(name)) write_option(page, flag_named(name));
+  }
+}
+
 void write_command(ManualWriter& page, const Command& command, const Catalog& catalog) {
   page.subsection(command.name);
   page.paragraph(format("`{}`", synopsis_of(command, catalog)));
   page.paragraph(format("{}.", command.about));
   page.table("Argument");
   for (const auto& operand : command.operands) page.row(operand.name, operand.about);
+  std::string shared;
   for (const auto name : command.flags) {
     const auto& flag = flag_named(name);
-    page.row(format("{}{}{}", flag.spelled(), flag.type.empty() ? "" : " ", flag.type), flag.about);
+    if (is_shared_option(name)) {
+      shared += format("{}`{}`", shared.empty() ? "" : ", ", flag.spelled());
+    } else {
+      write_option(page, flag);
+    }
   }
+  if (!shared.empty()) page.paragraph(format("Shared options: {}.", shared));
   if (!command.terms.empty()) {
     page.paragraph(format("Values of `{}`:", command.operands.front().name));
     page.table("Value", command.terms);
@@ -170,6 +200,7 @@ int manual_command(const Settings& settings, const Catalog& catalog) {
   page.code(example_lines(first_examples(), catalog));
   page.section("Commands");
   for (const auto& command : all_commands()) write_command(page, command, catalog);
+  write_shared_options(page);
   page.section("Exit codes");
   page.table("Code", exit_code_terms());
   write_environment(page);

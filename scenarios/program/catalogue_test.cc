@@ -34,8 +34,7 @@ std::vector<CatalogueSection> catalogue_sections() {
           {"RabbitMQ", {"queue-"}},
           {"Services and scheduled jobs", {"service", "listeners-", "scheduler-", "naive/"}},
           {"ZooKeeper", {"zookeeper-"}},
-          {"Gossip", {"gossip"}},
-          {"Scenarios for injected bugs", {"defects/"}}};
+          {"Gossip", {"gossip"}}};
 }
 
 /// Empty if no section lists the path.
@@ -51,7 +50,7 @@ std::string_view catalogue_title_of(std::string_view path) {
 TEST(ScenarioCatalogue, ListsTheLibrary) {
   Problems problems("catalogue");
   std::map<std::string_view, std::string> rows;
-  for (const char* folder : {"", "naive/", "defects/"}) {
+  for (const char* folder : {"", "naive/"}) {
     Catalog catalog;
     catalog.add_library(format("{}/scenarios/library/{}", LOGQUAKE_SOURCE_DIR, folder));
     for (const auto& listed : catalog.library()) {

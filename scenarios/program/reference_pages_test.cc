@@ -105,14 +105,12 @@ std::string with_tables(const std::string& path, const std::map<std::string, std
 }
 
 TEST(ReferencePages, ListEveryKeyAndWorkload) {
-  const std::string path = LOGQUAKE_SOURCE_DIR + "/docs/scenario-file.md";
   const std::string keys = LOGQUAKE_SOURCE_DIR + "/docs/generated/scenario-keys.md";
 
   sim::testing::expect_golden(
-      path, with_tables(path, {{"common", overview_table("Key", common_keys())}}));
-  sim::testing::expect_golden(
       keys,
-      with_tables(keys, {{"tables", key_tables("Table", of_all_kits(&Kit::keys))},
+      with_tables(keys, {{"common", overview_table("Key", common_keys())},
+                         {"tables", key_tables("Table", of_all_kits(&Kit::keys))},
                          {"workloads", key_tables("Workload", of_all_kits(&Kit::workloads))}}));
 }
 
