@@ -135,6 +135,7 @@ Outcome<> ConsumerCore::assign(const std::vector<TopicPartition>& partitions) {
 }
 
 void ConsumerCore::unsubscribe() {
+  await_async_commits(config_.client.request_timeout);
   if (mode_ == Mode::subscribed) {
     leave_group(config_.client.request_timeout);
     is_prepared_ = false;
@@ -255,7 +256,9 @@ void ConsumerCore::settle_next_commit() {
                         [](const AsyncCommit& each) { return !each.result; });
   };
   const auto offsets = next()->offsets;
-  auto result = group_->commit(offsets, mode_ == Mode::subscribed, Duration(1));
+  auto result = next()->is_expired
+                    ? Error{ErrorCode::request_timed_out, "The commit was not sent in time"}
+                    : group_->commit(offsets, mode_ == Mode::subscribed, Duration(1));
   next()->result = std::move(result);
   changed_.notify_all();
 }
@@ -271,6 +274,8 @@ void ConsumerCore::tell_commits() {
 void ConsumerCore::await_async_commits(Duration timeout) {
   const auto are_settled = [&] { return async_commits_.empty() || async_commits_.back().result; };
   if (!are_settled()) (void)changed_.wait_until(are_settled, timeout);
+  // Java expires unsent requests. Sent later, they would overwrite the caller's newer commit.
+  for (auto& each : async_commits_) each.is_expired = true;
   tell_commits();
 }
 

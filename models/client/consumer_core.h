@@ -80,6 +80,7 @@ class ConsumerCore : public std::enable_shared_from_this<ConsumerCore> {
     Offsets offsets{};
     CommitCallback callback{};
     std::optional<Outcome<>> result{};  // once it is known
+    bool is_expired = false;            // it fails, unless it is already being sent
   };
   // One broker: the task that resets, validates and fetches there.
   struct Link {

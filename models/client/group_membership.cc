@@ -169,6 +169,7 @@ bool GroupMembership::sync(Channel& channel, const JoinGroupResponse& joined) {
   if (is_closed_) return false;
   const auto error = answer ? answer->error_code : client_error(answer.error()).code;
   if (error == ErrorCode::none) {
+    if (generation_ == no_generation) return false;  // it has left the group meanwhile
     assignment_ = answer->assignment;
     protocol_ = joined.protocol_name.value_or("");
     return true;
@@ -264,6 +265,7 @@ void GroupMembership::leave(Duration timeout) {
   phase_ = Phase::unjoined;
   generation_ = no_generation;
   is_leader_ = false;
+  assignment_.reset();  // or the next subscription would take it
   changed_.notify_all();
   if (!is_member || options_.group_instance_id || !coordinator()) return;
   member_id_.clear();
@@ -276,14 +278,19 @@ Outcome<> GroupMembership::commit(const Offsets& offsets, bool as_member, Durati
   const auto deadline = deadline_after(node_.now(), timeout);
   const auto number = ++commits_;
   const auto generation = generation_;
+  const bool is_asynchronous = timeout <= Duration(1);
+  const auto overtaken = [timeout]() -> Outcome<> {
+    if (timeout == Duration::zero()) return {};  // nobody waits for an automatic commit
+    return kafka::Error{ErrorCode::request_timed_out, "The commit was not sent in time"};
+  };
   while (true) {
     auto result = find_coordinator();
     // Java seeks it once for all who wait, and serves them in their order.
     const bool is_late = number != commits_ || (as_member && generation != generation_);
-    if (is_late && timeout == Duration::zero()) return {};
+    if (is_late && is_asynchronous) return overtaken();
     if (result) {
-      auto sent = commit_once(offsets, as_member, timeout == Duration::zero());
-      if (!sent) return {};
+      auto sent = commit_once(offsets, as_member, is_asynchronous);
+      if (!sent) return overtaken();
       result = std::move(*sent);
     }
     const auto error = result ? ErrorCode::none : result.error().code;
