@@ -110,11 +110,12 @@ SqlStatus StatementContext::intend(const Table& table, LockMode lock_mode) {
 SqlResult<Table*> StatementContext::claim_table(const TableName& name) {
   const auto database = database_of(name);
   if (!database) return database.error();
-  Table* table = engine.find(*database, name.table);
-  if (table == nullptr) return no_table(engine, *database, name.table);
-  auto claimed = claim_table(*table);
-  if (claimed && *claimed == nullptr) return no_table(engine, *database, name.table);
-  return claimed;
+  // The lock is on the name: while this waits, an ALTER TABLE may replace the table.
+  while (Table* table = engine.find(*database, name.table)) {
+    auto claimed = claim_table(*table);
+    if (!claimed || *claimed != nullptr) return claimed;
+  }
+  return no_table(engine, *database, name.table);
 }
 
 SqlResult<Table*> StatementContext::claim_table(Table& table) {
