@@ -9,6 +9,7 @@
 
 #include "models/broker/consumer_group_facts.h"
 #include "models/broker/facts.h"
+#include "models/broker/request_faults.h"
 #include "models/client/member_facts.h"
 #include "models/protocol/internal_topics.h"
 #include "scenarios/kafka/views/clean_history.h"
@@ -28,6 +29,9 @@ class ConsumerGroupsReconcile : public Checker {
     if (const auto* update = event.as<Update>()) return on_update(*update, event, findings);
     if (const auto* failed = event.as<kafka::client::HeartbeatFailed>())
       return on_failure(*failed, findings);
+    if (const auto* injected = event.as<kafka::RequestFailed>();
+        injected != nullptr && injected->error == kafka::ErrorCode::fenced_member_epoch)
+      fenced_by_fault_.insert(injected->client);
     if (const auto* joined = event.as<kafka::GroupMemberJoined>()) {
       member_ids_[{joined->group, joined->client_id}] = joined->member;
     } else if (const auto* leaving = event.as<kafka::client::LeavingGroup>()) {
@@ -273,7 +277,8 @@ class ConsumerGroupsReconcile : public Checker {
     if (fact.error == kafka::ErrorCode::network_exception ||
         fact.error == kafka::ErrorCode::request_timed_out)
       out_of_order_.insert(fact.member);
-    if (fact.error == kafka::ErrorCode::fenced_member_epoch && fact.epoch == 0)
+    if (fact.error == kafka::ErrorCode::fenced_member_epoch &&
+        fenced_by_fault_.erase(fact.client) == 0 && fact.epoch == 0)
       findings.violation("K-INV-97",
                          format("{} cannot rejoin group {}: its join with epoch 0 is fenced",
                                 fact.client, fact.group));
@@ -374,6 +379,7 @@ class ConsumerGroupsReconcile : public Checker {
   std::map<std::pair<std::string, std::string>, std::string> member_ids_;  // by group and client.id
   // Members that gave up on a heartbeat. It may still arrive, and report what they owned earlier.
   std::set<std::string> out_of_order_;
+  std::set<std::string> fenced_by_fault_;  // clients whose next error is from `fail-requests`
   std::set<std::string> partitions_;
   std::set<std::string> deleted_;  // these names may mean more than one topic
   bool is_undisturbed_ = true;

@@ -38,9 +38,11 @@ class GroupsGoForward : public SelectiveChecker {
     } else if (const auto* set = event.as<client::PositionSet>()) {
       auto& reading = reads_[{event.node, set->partition, set->client}];
       // Where the log was cut below it, commits of what it was given before may be under way.
+      const auto position =
+          compacted_.next_readable(to_string(set->partition), reading.end, *transactions_);
       const auto under_way = set->why == "committed"
                                  ? kafka::Offset{}
-                                 : std::max({reading.end, reading.under_way, reading.skipped});
+                                 : std::max({position, reading.under_way, reading.skipped});
       reading = {set->offset, set->offset, under_way, {}, {}};
     } else if (const auto* committed = event.as<client::OffsetCommitted>()) {
       commit(*committed, event, findings);

@@ -105,6 +105,11 @@ inline void ClusterView::read_fact(const sim::TraceEvent& event) {
     partition.epoch = elected->epoch;
     // A controller that was held up tells of it when the leader may have changed that already.
     if (partition.led_in != elected->epoch) partition.isr = elected->isr;
+    // A partition that is added after a reassignment can have another replication factor.
+    if (const auto count = std::ssize(elected->replicas);
+        elected->epoch == kafka::LeaderEpoch{0} && count > 0 &&
+        count != replicas_of(elected->partition) && !assigned_.contains(elected->partition))
+      assigned_[elected->partition].target = elected->replicas;
     partition.replicas = replicas_of(elected->partition);
     if (const auto move = assigned_.find(elected->partition); move != assigned_.end()) {
       auto& [target, is_moving, has_arrived] = move->second;
