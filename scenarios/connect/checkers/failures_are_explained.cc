@@ -41,7 +41,12 @@ class FailuresAreExplained : public SelectiveChecker {
     } else if (const auto* task = event.as<connect::TaskFailed>()) {
       if (auto cause = cause_in_postgres(*task); !cause.empty())
         causes_[task->reason] = std::move(cause);
-      fail(format("task {}-{}", task->connector, task->task), task->reason, event);
+      if (reconfigured_.contains(task->connector) &&
+          task->reason.ends_with("a new set of task configs"))
+        outdated_starts_.insert(task->reason);
+      const auto who = format("task {}-{}", task->connector, task->task);
+      tasks_[who] = {task->connector, task->task};
+      fail(who, task->reason, event);
     } else if (const auto* connector = event.as<connect::ConnectorFailed>()) {
       fail(format("connector {}", connector->connector), connector->reason, event);
     } else if (const auto* running = event.as<connect::TaskStarted>()) {
@@ -56,11 +61,19 @@ class FailuresAreExplained : public SelectiveChecker {
         without_tasks_.try_emplace(committed->connector, Stall{event.at, event.id});
       } else {
         find_tasks(committed->connector, event.at);
+        task_counts_[committed->connector] = committed->tasks;
+        if (!configured_.emplace(event.node, committed->connector).second)
+          reconfigured_.insert(committed->connector);
       }
     }
   }
 
   void at_end(const Ending& ending, Findings& findings) override {
+    // Only now, because a worker that starts reads the earlier counts again.
+    for (const auto& [who, task] : tasks_) {
+      const auto count = task_counts_.find(task.first);
+      if (count != task_counts_.end() && task.second >= count->second) recover(who);
+    }
     for (const auto& [failure, times] : failures_) {
       const auto& [who, reason] = failure;
       const auto now = failed_.find(who);
@@ -79,6 +92,16 @@ class FailuresAreExplained : public SelectiveChecker {
                          {times.last_fact},
                          "task failure"},
                         {&excuses::failed_task, "", {}, known->second.text, known->second.entry});
+      } else if (times.is_unexplained && !is_now && outdated_starts_.contains(reason)) {
+        findings.breach(
+            {"C-TSK-1",
+             Harm::outage,
+             format("{} FAILED: {}", who, reason),
+             {},
+             times.count,
+             {times.fact},
+             "task failure"},
+            {&excuses::failed_task, "", {}, "new task configurations during a task's start"});
       } else if (times.is_unexplained) {
         findings.doubt(report::DoubtKind::unexplained,
                        format("{} FAILED at {}{}, before any fault was injected: {}", who,
@@ -219,6 +242,12 @@ class FailuresAreExplained : public SelectiveChecker {
     if (stall->second.since < now) stalls_.emplace_back(connector, stall->second);
     without_tasks_.erase(stall);
   }
+
+  std::map<std::string, std::pair<std::string, std::int32_t>> tasks_;  // that have failed
+  std::map<std::string, std::int32_t> task_counts_;
+  std::set<std::pair<sim::NodeId, std::string>> configured_;  // workers and connectors
+  std::set<std::string> reconfigured_;
+  std::set<std::string> outdated_starts_;  // reasons of failures
 
   bool has_struck_ = false;
   Instant healed_{};

@@ -56,6 +56,35 @@ TEST(FailuresAreExplained, CannotJudgeWhatFailsStill) {
   }
 }
 
+TEST(FailuresAreExplained, DoesNotWaitForATaskThatNoLongerExists) {
+  const connect::TasksCommitted none{.connector = "c", .tasks = 0};
+  const connect::TasksCommitted one{.connector = "c", .tasks = 1};
+  Witness removed(failures_are_explained());
+  Witness kept(failures_are_explained());
+
+  removed.state(fault).state(failed).state(none).end();
+  kept.state(fault).state(failed).state(none).state(one).end();
+
+  EXPECT_TRUE(removed.unknowns().empty());
+  EXPECT_EQ(kept.unknowns().size(), 1U);
+}
+
+TEST(FailuresAreExplained, AllowsAnOutdatedStartOnlyAfterAReconfigurationAndUntilARestart) {
+  const connect::TasksCommitted tasks{.connector = "c", .tasks = 1};
+  const connect::TaskFailed outdated{.connector = "c", .reason = "a new set of task configs"};
+  Witness restarted(failures_are_explained());
+  Witness unchanged(failures_are_explained());
+  Witness left(failures_are_explained());
+
+  restarted.state(tasks).state(tasks).state(outdated).state(started).end();
+  unchanged.state(tasks).state(outdated).state(started).end();
+  left.state(tasks).state(tasks).state(outdated).end();
+
+  EXPECT_EQ(restarted.excused(), Clauses{"C-TSK-1"});
+  EXPECT_EQ(unchanged.unknowns().size(), 1U);
+  EXPECT_EQ(left.unknowns().size(), 1U);
+}
+
 // C-CFG-6: what a commit leaves that was written twice.
 TEST(FailuresAreExplained, TellsOfAConnectorThatRunsWithoutTasks) {
   const connect::TasksCommitted once{.connector = "c", .tasks = 1, .inconsistent = false};

@@ -17,7 +17,11 @@ namespace {
 std::optional<std::size_t> change_seen(const KeyHistory& row, std::int64_t commit) {
   const auto next = std::ranges::upper_bound(row.changes, commit, {}, &KeyChange::commit);
   if (next == row.changes.begin()) return std::nullopt;
-  return static_cast<std::size_t>(next - row.changes.begin()) - 1;
+  const auto last = static_cast<std::size_t>(next - row.changes.begin()) - 1;
+  // MariaDB's TRUNCATE has the number of the commit before it, whose rows were still read.
+  const auto& change = row.changes[last];
+  const bool is_later = change.kind == KeyChange::Kind::truncate && change.commit == commit;
+  return is_later && last > 0 ? last - 1 : last;
 }
 
 bool is_skipped_by(const connect::CdcSettings& settings, const KeyChange& change) {
