@@ -210,6 +210,7 @@ constexpr auto layers = std::to_array<Layer>({
      "scenarios/connect scenarios/kafka scenarios/database scenarios/common models/* ENGINE"},
     {"scenarios/streams", "scenarios/kafka scenarios/common models/* ENGINE"},
     {"scenarios/queue", "scenarios/kafka scenarios/common models/* ENGINE"},
+    {"scenarios/operations", "scenarios/kafka scenarios/common models/* ENGINE"},
     {"scenarios/services",
      "scenarios/queue scenarios/kafka scenarios/database scenarios/common models/* ENGINE"},
 
@@ -221,7 +222,7 @@ constexpr auto layers = std::to_array<Layer>({
     {"scenarios/platform",
      "scenarios/postgres scenarios/program_traffic scenarios/user_programs "
      "scenarios/services scenarios/queue scenarios/streams scenarios/connect "
-     "scenarios/kafka "
+     "scenarios/kafka scenarios/operations "
      "scenarios/database scenarios/zookeeper scenarios/config scenarios/common models/* ENGINE"},
     {"scenarios/real", "scenarios/* models/* harness/confirm ENGINE"},
     {"scenarios/real_database", "scenarios/* models/* ENGINE"},

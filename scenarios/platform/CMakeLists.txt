@@ -48,7 +48,8 @@ logquake_library(services_kit
   SOURCES
     services_kit.cc
   PUBLIC logquake::kafka_scenarios logquake::queue_system logquake::services_system logquake::streams_system
-  PRIVATE logquake::effects logquake::program_traffic logquake::real_database logquake::real_servers logquake::user_programs)
+  PRIVATE logquake::effects logquake::callers_system logquake::program_traffic logquake::real_database
+    logquake::real_servers logquake::user_programs)
 
 logquake_test(platform
   SOURCES

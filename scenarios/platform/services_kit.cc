@@ -1,5 +1,6 @@
 #include "scenarios/platform/services_kit.h"
 
+#include "scenarios/operations/system.h"
 #include "scenarios/platform/effects_system.h"
 #include "scenarios/platform/platform_kit.h"
 #include "scenarios/platform/real_servers_system.h"
@@ -27,6 +28,7 @@ std::vector<System> application_systems(const OwnCode& code = {}) {
           programs_system(),
           program_traffic_system(),
           effects_system(),
+          callers_system(),
           real_servers_system()};
 }
 

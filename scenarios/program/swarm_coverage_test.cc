@@ -1,5 +1,6 @@
 // Every modelled setting, mode, workload, action and fault occurs in a swarm of exam.toml, or has a
 // reason below. The lists come from the program, so a new feature fails here until a swarm draws it.
+// scenarios/operations/operations_test.py does the same for the operations of each API.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -57,8 +58,8 @@ std::map<std::string, std::string> exemptions() {
        "database.trust, effects.consumers, effects.every, effects.input, effects.malformed_topic, "
        "effects.rounds, program.entrypoint, program.image, stub.protocol, "
        "stub.port, stub.route, stub.status, produce.avro_schema, produce.headers"},
-      {"they test real client libraries; conformance/programs draws them",
-       "retriable_faults.apis, retriable_faults.hold_transactions, retriable_faults.longest_delay"},
+      {"it tests real client libraries; conformance/programs draws it",
+       "retriable_faults.hold_transactions"},
       {"accepted and listed as left out, but not simulated",
        "/connection.restart.on.errors, /flush.max.retries, /table.naming.strategy, "
        "/use.reduction.buffer, /column.propagate.source.type, /connect.keep.alive, "
@@ -357,7 +358,8 @@ TEST_F(SwarmCoverage, HuntsEachBugOnlyWhereItsComponentIsTested) {
 
   EXPECT_EQ(swarms.size(), paper_.questions.size());
   EXPECT_EQ(joined(swarms["cdc.keep-stale-window"]),
-            "tables-swarm, cdc-swarm, pg-cdc-swarm, cdc-wide-swarm, pg-cdc-wide-swarm");
+            "tables-swarm, cdc-swarm, pg-cdc-swarm, cdc-wide-swarm, pg-cdc-wide-swarm, "
+            "cdc-operations-swarm");
 }
 
 }  // namespace

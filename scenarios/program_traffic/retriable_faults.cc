@@ -195,9 +195,10 @@ void use_retriable_faults(const RetriableFaults& faults, const std::vector<Progr
   std::vector<std::string> clients;
   for (const auto& target : targets.nodes) {
     const auto group = target.node.substr(0, target.node.rfind('-'));
-    const bool is_client = programs.empty()
-                               ? group == "producer" || group == "consumer" || group == "connect"
-                               : std::ranges::count(programs, group, &ProgramPlan::name) > 0;
+    const bool is_client =
+        programs.empty()
+            ? group == "producer" || group == "consumer" || group == "connect" || group == "caller"
+            : std::ranges::count(programs, group, &ProgramPlan::name) > 0;
     if (!is_client) continue;
     groups.insert(group);
     clients.push_back(target.node);
