@@ -188,8 +188,16 @@ void Herder::on_config_change(const ConfigChange& change) {
       // What was asked of an earlier process is done with.
       if (is_loaded_) later(Duration::zero(), [this, change] { restart_as_requested(change); });
       break;
-    case ConfigChange::Kind::none:
     case ConfigChange::Kind::target_state:
+      // A stop has removed the tasks (C-HRD-7), even if it is over before the next tick sees it.
+      if (!is_loaded_) break;
+      later(Duration::zero(), [this, name = change.connector] {
+        if (fold().contains(name) && fold().target_state(name) == TargetState::started &&
+            fold().task_count(name) == 0)
+          reconfigure(name);
+      });
+      break;
+    case ConfigChange::Kind::none:
       break;
   }
 }
@@ -215,6 +223,14 @@ void Herder::apply_assignment(bool starts) {
   tasks_.follow_target_states();
   for (const std::string& name : plan.start_connectors) connectors_.start(name);
   for (const TaskId& id : plan.start_tasks) tasks_.start(id);
+  // A stopped connector has no instance to report it if it is new, or was revoked just before.
+  for (const std::string& name : fold().connectors()) {
+    if (!starts || fold().target_state(name) != TargetState::stopped || !owns(connector_job(name)))
+      continue;
+    const auto* status = statuses_.find(connector_status_key(name));
+    if (status == nullptr || status->state != RunState::stopped)
+      status_writer_.put_connector(name, RunState::stopped);
+  }
   if (plan.empty()) return;
   Assigned fact;
   fact.generation = group_ ? group_->generation() : lone_generation;
