@@ -3,6 +3,8 @@
 #include "models/connect/api/http.h"
 #include "models/connect/data/json.h"
 #include "scenarios/operations/workloads/caller.h"
+#include "sim/injector.h"
+#include "sim/simulation.h"
 
 namespace logquake::scenario::operations {
 namespace {
@@ -45,6 +47,28 @@ class RestCalls {
       caller_.node.sleep_for(500ms);
   }
 
+  /// After a fault, a zombie task may write offsets, and a status record may be lost.
+  bool is_undisturbed() const { return caller_.node.simulation().injector().struck().empty(); }
+
+  /// Only sometimes, because the wait keeps the next request from meeting the change.
+  void await_state(std::string_view state) {
+    if (!caller_.one_in(2)) return;
+    constexpr Duration patience = 60s;  // the default of rebalance.timeout.ms
+    const auto deadline = caller_.node.now() + caller_.platform.lost_worker_delay + patience;
+    while (is_undisturbed()) {
+      const auto status = call("GET", "/status").body;
+      const bool has_state = status.find(state) != std::string::npos;
+      if (has_state || (is_undisturbed() && caller_.node.now() > deadline))
+        return caller_.expect(has_state, "C-HRD-7", format("{} becomes {}", path_, state));
+      caller_.node.sleep_for(200ms);
+    }
+  }
+
+  /// Whether the offsets are known to be `offsets`.
+  bool still_has(const std::string& offsets) {
+    return call("GET", "/offsets").body == offsets && is_undisturbed();
+  }
+
   std::string config() const { return connect::to_json_text(*posted_.find("config")); }
 
   void read() {
@@ -85,13 +109,16 @@ class RestCalls {
   }
 
   void pause() {
-    call("PUT", "/pause");
+    if (is_success(call("PUT", "/pause"))) await_state("PAUSED");
     if (caller_.one_in(4)) return stop();
     disturb_and_resume();
   }
 
   void stop() {
-    if (is_success(call("PUT", "/stop")) && caller_.next()) rewrite_offsets();
+    if (is_success(call("PUT", "/stop"))) {
+      await_state("STOPPED");
+      if (caller_.next()) rewrite_offsets();
+    }
     if (caller_.one_in(4)) call("PUT", "/pause");
     disturb_and_resume();
   }
@@ -102,8 +129,10 @@ class RestCalls {
     if (call("GET", "/status").body.find(R"("tasks":[])") == std::string::npos) return;
     const auto saved = call("GET", "/offsets");
     if (!is_success(saved) || saved.body.find("partition") == std::string::npos) return;
-    if (caller_.one_in(2)) call("DELETE", "/offsets");
+    if (!caller_.one_in(4) && is_success(call("DELETE", "/offsets")))
+      caller_.expect(!still_has(saved.body), "C-RST-26", "a reset removes the offsets");
     insist("PATCH", "/offsets", saved.body);
+    caller_.expect(!still_has(R"({"offsets":[]})"), "C-RST-26", "altered offsets are stored");
   }
 
   void recreate() {
