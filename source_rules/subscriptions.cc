@@ -80,7 +80,8 @@ Problems check_subscriptions(const Sources& files) {
     const TokenRange tokens(all);
     for (std::size_t at = 1; at < tokens.size(); ++at) {
       if (tokens[at].text != "{") continue;
-      if (tokens[at - 1].text == "SelectiveChecker" || tokens[at - 1].text == "HazardWatch") {
+      if (tokens[at - 1].text == "SelectiveChecker" || tokens[at - 1].text == "StepChecker" ||
+          tokens[at - 1].text == "HazardWatch") {
         const auto members = enclosed(tokens, at, "}");
         check_listener(body_of("on_fact", members), members, file.path, problems);
         at += members.size();

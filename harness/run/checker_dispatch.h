@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "harness/scenario/checker.h"
+#include "harness/scenario/step_checker.h"
 #include "sim/trace/readers_by_kind.h"
 
 namespace logquake::scenario {
@@ -23,6 +24,21 @@ class CheckerDispatch {
     bool is_violated = false;
     readers_.deliver(watchers, event, is_selective,
                      [&](Watcher& watcher) { is_violated |= deliver_to(watcher, event); });
+    return is_violated;
+  }
+
+  /// The same for a step, which only a StepChecker gets. Its cause stands for it in a finding.
+  bool deliver_step(const sim::TraceEvent& step) {
+    bool is_violated = false;
+    readers_.deliver(
+        watchers, step, [](const Watcher&) { return true; },
+        [&](Watcher& watcher) {
+          if (step.is_first_of_kind && dynamic_cast<StepChecker*>(watcher.checker.get()) == nullptr)
+            return;
+          watcher.findings.judge(step.at, step.cause);
+          watcher.checker->on_fact(step, watcher.findings);
+          is_violated |= !watcher.findings.violations().empty();
+        });
     return is_violated;
   }
 

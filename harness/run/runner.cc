@@ -30,6 +30,7 @@
 #include "sim/base/format.h"
 #include "sim/injector.h"
 #include "sim/trace/kernel_facts.h"
+#include "sim/trace/step.h"
 
 namespace logquake::scenario {
 namespace {
@@ -59,6 +60,8 @@ class OneRun {
         plan_(plan_for(scenario, request.seed)),
         simulation_(simulation_options(scenario, request, strategy)) {
     if (request.events != nullptr) simulation_.trace().keep_events(*request.events);
+    simulation_.trace().subscribe_selective(
+        [this](const sim::TraceEvent& event) { check_step(event); });
     if (request.watch) request.watch(simulation_);
     if (request.log) log_run(simulation_, *request.log, secrets_);
     if (request.record) recording_.emplace(simulation_, scenario, request, secrets_);
@@ -132,6 +135,13 @@ class OneRun {
     violated_ = checkers_.deliver(event);
     // It proves the violation, and no story is whole without.
     if (violated_ && recording_) recording_->keep(event);
+  }
+
+  void check_step(const sim::TraceEvent& event) {
+    const auto* shown = event.as<sim::StepShown>();
+    if (shown == nullptr) return;
+    shown->is_taken = true;
+    if (!violated_) violated_ = checkers_.deliver_step(shown->step);
   }
 
   void break_probe(const sim::ProbeBroken& broken, const sim::TraceEvent& event) {

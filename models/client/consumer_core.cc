@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "models/client/consumer_steps.h"
 #include "models/client/defects.h"
 #include "models/client/facts.h"
 #include "models/client/probes.h"
@@ -10,9 +11,12 @@
 #include "models/protocol/consumer_protocol.h"
 #include "models/protocol/internal_topics.h"
 #include "sim/base/format.h"
+#include "sim/show_step.h"
 
 namespace logquake::kafka {
 namespace {
+
+using ConsumerCall = client::ConsumerCalled::Call;
 
 constexpr auto no_group_id =
     "To use the group management or offset commit APIs, you must provide a valid group.id in the "
@@ -34,6 +38,7 @@ ConsumerCore::ConsumerCore(sim::Node& node, const ConsumerConfig& config)
       changed_(node, "records or the group"),
       commit_wanted_(node, "offsets to commit"),
       offsets_wanted_(node, "partitions without a position") {
+  show_step(node_, client::ConsumerCalled{{}, config_, ConsumerCall::open});
   cluster_.allow_auto_create(config.allow_auto_create_topics);
   if (config.reads_committed) node.record(client::ReadsCommitted{config.client.client_id});
   group_metadata_.group_id = config.group_id;
@@ -124,6 +129,7 @@ Outcome<> ConsumerCore::assign(const std::vector<TopicPartition>& partitions) {
     return Error{ErrorCode::invalid_request,
                  "Subscription to topics, partitions and pattern are mutually exclusive"};
   }
+  show_step(node_, client::ConsumerCalled{{}, config_, ConsumerCall::assign});
   mode_ = Mode::assigned;
   next_auto_commit_ = node_.now() + config_.auto_commit_interval;
   positions_.assign(partitions);
@@ -315,6 +321,7 @@ Outcome<> ConsumerCore::seek_by(const TopicPartition& partition, OffsetReset pol
     return Error{ErrorCode::invalid_request,
                  format("No current assignment for partition {}", partition)};
   }
+  show_step(node_, client::ConsumerCalled{{}, config_, ConsumerCall::seek_by_policy});
   positions_.request_reset(partition, policy);
   wake();
   return {};
@@ -364,6 +371,9 @@ void ConsumerCore::close(Duration timeout) {
 void ConsumerCore::abandon() {
   if (is_closed_) return;
   is_closed_ = true;
+  // Outside a task the run is over, and its checkers may be gone.
+  if (node_.simulation().running_task())
+    show_step(node_, client::ConsumerCalled{{}, config_, ConsumerCall::close});
   if (group_) group_->close();
   if (heartbeat_) heartbeat_->close();
   commit_wanted_.notify_all();

@@ -3,12 +3,35 @@
 #include <algorithm>
 #include <limits>
 
+#include "models/protocol/fetch.h"
 #include "models/protocol/probes.h"
+#include "models/protocol/request_steps.h"
 #include "sim/base/check.h"
 #include "sim/base/format.h"
 #include "sim/base/hot.h"
+#include "sim/show_step.h"
 
 namespace logquake::kafka {
+namespace {
+
+// Most fetches are those of followers, or repeat the one before.
+bool is_request_shown(const sim::Payload& request) {
+  const auto* fetch = request.as<FetchRequest>();
+  return fetch == nullptr || (fetch->replica_id == consumer_replica && !fetch->topics.empty());
+}
+
+bool is_response_shown(const sim::Payload& response) {
+  const auto* fetch = response.as<FetchResponse>();
+  if (fetch == nullptr) return true;
+  for (const auto& topic : fetch->responses) {
+    for (const auto& each : topic.partitions) {
+      if (each.error_code == ErrorCode::offset_out_of_range) return true;
+    }
+  }
+  return false;
+}
+
+}  // namespace
 
 Channel::Channel(sim::Node& node, Options options)
     : node_(node),
@@ -46,6 +69,8 @@ Status Channel::connect() {
 
 LOGQUAKE_HOT Result<CorrelationId> Channel::send_payload(ApiKey api_key, sim::Payload body,
                                                          bool answered, std::int16_t version) {
+  if (is_request_shown(body))
+    show_step(node_, RequestIssued{{}, this, next_id_, options_.client_id, body});
   if (!is_connected())
     return Error{ErrorCode::closed, format("send to {}: not connected", options_.address)};
   const auto id = next_id_;
@@ -72,6 +97,9 @@ LOGQUAKE_HOT Result<sim::Payload> Channel::await_payload(CorrelationId id, Durat
       auto result = done.failure ? Result<sim::Payload>(*done.failure)
                                  : Result<sim::Payload>(std::move(*done.body));
       in_flight_.erase(request);
+      if (!result || is_response_shown(*result))
+        show_step(node_, ResponseTaken{
+                             {}, this, id, options_.client_id, result ? *result : sim::Payload()});
       return result;
     }
     const auto left = deadline - node_.now();

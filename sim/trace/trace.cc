@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "sim/trace/step.h"
+
 namespace logquake::sim {
 
 RecordedFact record_of(const TraceEvent& event) {
@@ -35,6 +37,15 @@ void Trace::log_event(Instant at, std::uint64_t subject_hash, std::uint64_t even
 }
 
 EventId Trace::state(TraceEvent& event) {
+  if (event.type == &fact_type<StepShown>) {
+    const auto& shown = *static_cast<const StepShown*>(event.fact);
+    event.id = shown.step.id = EventId(last_);
+    for (const auto& each : listeners_) {
+      if (each.is_selective) each.listener(event);
+      if (shown.is_taken) break;
+    }
+    return event.id;
+  }
   event.id = EventId(++last_);
   event.trace = this;
   ++facts_;

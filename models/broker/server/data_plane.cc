@@ -5,6 +5,7 @@
 #include "models/broker/described_settings.h"
 #include "models/broker/server/faulty_dispatch.h"
 #include "models/broker/server/group_requests.h"
+#include "models/broker/server/shown_dispatch.h"
 #include "models/broker/topic_facts.h"
 #include "sim/base/same_text.h"
 
@@ -169,7 +170,7 @@ void DataPlane::serve(sim::Connection& connection, const std::string& host) {
       context.api_version = dispatcher.negotiated_version(*request);
     Answer answer =
         !request_faults_ || request_faults_->all().empty()
-            ? dispatcher.dispatch(*request, context)
+            ? dispatch_shown(node_, dispatcher, *request, context)
             : FaultyDispatch{node_, connection, *request_faults_, dispatcher, fetch_}.dispatch(
                   *request, context);
     if (answer.kind == Answer::Kind::close) return;

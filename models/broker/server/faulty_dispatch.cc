@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "models/broker/server/error_responses.h"
+#include "models/broker/server/shown_dispatch.h"
 #include "models/protocol/produce.h"
 #include "sim/base/format.h"
 
@@ -57,7 +58,7 @@ Answer FaultyDispatch::dispatch(const RequestEnvelope& request,
           body = fetches.sessions().in_full(*fetch);
         return can_fail(body, each);
       });
-  if (!fault) return dispatcher.dispatch(request, context);
+  if (!fault) return dispatch_shown(node, dispatcher, request, context);
 
   const RequestFault& rule = fault->rule;
   const bool drops = rule.drop != RequestFault::Drop::nothing;
@@ -74,12 +75,12 @@ Answer FaultyDispatch::dispatch(const RequestEnvelope& request,
   if (is_lost) return {Answer::Kind::close, {}};
   Answer answer;
   if (rule.error == ErrorCode::none) {
-    answer = dispatcher.dispatch(request, context);
+    answer = dispatch_shown(node, dispatcher, request, context);
   } else {
     answer.body = error_response(body, context.api_version, rule, [&](const sim::Payload& rest) {
       auto envelope = request;
       envelope.body = rest;
-      return dispatcher.dispatch(envelope, context).body;
+      return dispatch_shown(node, dispatcher, envelope, context).body;
     });
   }
   hold_response(node, connection, *fault);
