@@ -93,8 +93,12 @@ Result<std::string> read_text(sim::Node& node, const std::string& path) {
 }
 
 Status OffsetCheckpoint::write_text(const std::string& text) {
+  return write_current([&text] { return std::string_view(text); });
+}
+
+Status OffsetCheckpoint::write_current(const std::function<std::string_view()>& text) {
   const std::lock_guard lock(writing_);
-  return write_atomically(node_, path_, text);
+  return write_atomically(node_, path_, text());
 }
 
 Result<Offsets> OffsetCheckpoint::read() const {

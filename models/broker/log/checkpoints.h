@@ -1,6 +1,7 @@
 // The small text files beside the logs. Source: K-REC-2, K-LOG-60.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <string>
 #include <string_view>
@@ -46,6 +47,9 @@ class OffsetCheckpoint {
   /// Blocks.
   Status write(const Offsets& offsets) { return write_text(offsets_text(offsets)); }
   Status write_text(const std::string& text);
+  /// Calls `text` only when earlier writers are done. They get their turns in any order, so a text
+  /// made beforehand could replace a newer one (K-REC-2).
+  Status write_current(const std::function<std::string_view()>& text);
   /// No file is no offsets. Errors: corrupt, io_error.
   Result<Offsets> read() const;
 

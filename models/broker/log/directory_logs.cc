@@ -269,8 +269,8 @@ Outcome<> DirectoryLogs::checkpoint_log_starts() {
   return write(log_starts_, &Log::log_start, "checkpoint the log starts");
 }
 
-LOGQUAKE_HOT Outcome<> DirectoryLogs::write(Checkpoint& checkpoint, Offset (Log::*offset)() const,
-                                            std::string_view what) {
+LOGQUAKE_HOT std::string_view DirectoryLogs::current_text(Checkpoint& checkpoint,
+                                                          Offset (Log::*offset)() const) const {
   std::vector<Offset> offsets;
   offsets.reserve(logs_.size());
   for (const auto& [partition, log] : logs_) offsets.push_back(((*log).*offset)());
@@ -280,10 +280,15 @@ LOGQUAKE_HOT Outcome<> DirectoryLogs::write(Checkpoint& checkpoint, Offset (Log:
     for (const auto& [partition, log] : logs_) append_offset(text, partition, *next++);
     checkpoint.generation = generation_;
     checkpoint.offsets = std::move(offsets);
-    checkpoint.text = std::make_shared<const std::string>(std::move(text));
+    checkpoint.text = std::move(text);
   }
-  const auto text = checkpoint.text;  // another one may take its place while this is written
-  if (auto written = checkpoint.file.write_text(*text); !written)
+  return checkpoint.text;
+}
+
+Outcome<> DirectoryLogs::write(Checkpoint& checkpoint, Offset (Log::*offset)() const,
+                               std::string_view what) {
+  const auto text = [&] { return current_text(checkpoint, offset); };
+  if (auto written = checkpoint.file.write_current(std::cref(text)); !written)
     return failed(what, written.error());
   return {};
 }

@@ -63,8 +63,9 @@ class DirectoryLogs {
     OffsetCheckpoint file;
     std::int64_t generation = -1;
     std::vector<Offset> offsets{};
-    std::shared_ptr<const std::string> text{};
+    std::string text{};
   };
+  std::string_view current_text(Checkpoint& checkpoint, Offset (Log::*offset)() const) const;
   Outcome<> write(Checkpoint& checkpoint, Offset (Log::*offset)() const, std::string_view what);
   void every(std::string task, Duration interval, std::function<Outcome<>()> deed);
   template <class Deed>

@@ -76,6 +76,27 @@ TEST(LogManager, ACleanStopKeepsEverythingThroughAPowerLoss) {
              }}});
 }
 
+// K-REC-2: a stale recovery point would let recovery trust the batches written after the truncation.
+TEST(LogManager, ACheckpointThatWaitedDoesNotUndoANewerOne) {
+  run_lives({{[](sim::Node& node, LogManager& logs) {
+    ASSERT_TRUE(logs.load());
+    Log& log = lead(logs);
+    append(log, "a");
+    ASSERT_TRUE(log.flush());
+    node.spawn("periodic", [&logs] { EXPECT_TRUE(logs.checkpoint_recovery_points()); });
+    node.spawn("truncation", [&log] { EXPECT_TRUE(log.truncate_to(Offset{0})); });
+
+    // Both tasks run during the first write. The second write overtakes the periodic one.
+    ASSERT_TRUE(logs.checkpoint_recovery_points());
+    ASSERT_EQ(log.recovery_point(), Offset{0});
+    ASSERT_TRUE(logs.checkpoint_recovery_points());
+    node.sleep_for(1s);
+
+    const auto path = BrokerConfig{}.directories().front() + "/" + std::string(recovery_point_file);
+    EXPECT_EQ(*read_text(node, path), offsets_text({{orders, Offset{0}}}));
+  }}});
+}
+
 TEST(LogManager, AProcessCrashKeepsThePageCache) {
   run_lives({{[](sim::Node&, LogManager& logs) {
                 ASSERT_TRUE(logs.load());
