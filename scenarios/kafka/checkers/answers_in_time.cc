@@ -9,6 +9,7 @@
 
 #include "models/broker/facts.h"
 #include "models/broker/group_facts.h"
+#include "models/broker/leader_facts.h"
 #include "models/broker/storage_facts.h"
 #include "models/client/facts.h"
 #include "scenarios/common/named_machines.h"
@@ -24,6 +25,9 @@ namespace client = kafka::client;
 
 constexpr std::size_t most_moves = 128;  // chosen: of one high watermark; older ones are long past
 
+// Chosen: by then the default timeouts of sessions, requests and the ISR have all expired.
+constexpr Duration recovery_after_healing = 120s;
+
 class AnswersComeInTime : public Checker {
  public:
   explicit AnswersComeInTime(AnswerTimes times) : times_(times) {}
@@ -31,6 +35,7 @@ class AnswersComeInTime : public Checker {
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (answer_.count > 0 && (event.at != answer_.at || event.node != answer_.node))
       judge_answer(findings);
+    if (event.at >= peace_resumes_) resume_peace(event.at);
     if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
       auto& partition = partitions_[advanced->partition];
       if (partition.leader != advanced->leader) return;  // deposed, and about to learn of it
@@ -134,7 +139,7 @@ class AnswersComeInTime : public Checker {
       return findings.violation(
           "K-REP-26",
           format(
-              "{}: broker {} has not committed offset {} within {}, although no fault was injected",
+              "{}: broker {} has not committed offset {} within {}, although no fault is in effect",
               fact.partition, fact.broker, fact.last_offset, to_text(event.at - append->second)));
     }
     const auto ready = passed_at(partition, fact.last_offset);
@@ -166,7 +171,7 @@ class AnswersComeInTime : public Checker {
                  answer.partition, answer.offset, to_text(answer.at - answer.ready)));
     } else if (is_peace_ && answer.at - answer.appended > times_.in_peace) {
       findings.violation("K-REP-26", format("{}: the produce response for offset {} is sent {} "
-                                            "after the append, although no fault was injected",
+                                            "after the append, although no fault is in effect",
                                             answer.partition, answer.offset,
                                             to_text(answer.at - answer.appended)));
     }
@@ -195,7 +200,7 @@ class AnswersComeInTime : public Checker {
     findings.violation(
         "K-API-1e",
         format("{}: {} receives offset {} only {} after it was committed, although it was waiting "
-               "and no fault was injected",
+               "and no fault is in effect",
                partition->first, event.node_name, fact.offset, to_text(event.at - since)));
   }
 
@@ -211,16 +216,42 @@ class AnswersComeInTime : public Checker {
     if (!since || now - *since <= times_.rebalances) return;
     findings.violation(
         "K-INV-67",
-        format("group {} takes {} until generation {} is {}, although no fault was injected",
+        format("group {} takes {} until generation {} is {}, although no fault is in effect",
                fact.group, to_text(now - *since), fact.generation, fact.to));
+  }
+
+  void resume_peace(Instant now) {
+    peace_resumes_ = Instant::max();
+    if (has_stuck_isr_) return;
+    is_peace_ = true;
+    groups_.clear();
+    for (auto& [name, partition] : partitions_) {
+      partition.appends.clear();
+      partition.settled_at = std::max(partition.settled_at, now);
+    }
+  }
+
+  void await_recovery(Instant now) {
+    if (!is_healed_) return;
+    is_peace_ = false;
+    peace_resumes_ = now + recovery_after_healing;
   }
 
   void note_trouble(const sim::TraceEvent& event) {
     if (const auto* struck = event.as<sim::FaultStruck>()) {
-      is_peace_ = false;
+      is_peace_ = is_healed_ = false;
+      peace_resumes_ = Instant::max();
       if (struck->fault == "slow_cpu") slow_.push_back(*struck);
     } else if (event.as<sim::Buggified>() != nullptr) {
       is_peace_ = false;
+      await_recovery(event.at);
+    } else if (const auto* healed = event.as<sim::FaultHealed>()) {
+      is_healed_ = is_healed_ || (healed->is_everything && !is_peace_);
+      await_recovery(event.at);
+    } else if (event.as<sim::NodeExited>() != nullptr) {
+      await_recovery(event.at);
+    } else if (event.as<kafka::IsrChangeAbandoned>() != nullptr) {
+      has_stuck_isr_ = true;
     } else if (const auto* removed = event.as<kafka::GroupMemberRemoved>()) {
       // Who waited for a silent member could not be served before.
       auto& since = groups_[removed->group].restless_since;
@@ -243,6 +274,9 @@ class AnswersComeInTime : public Checker {
   std::map<sim::NodeId, Instant> busy_until_;   // of consumers
   std::vector<sim::FaultStruck> slow_;          // what made CPUs slow
   bool is_peace_ = true;
+  bool is_healed_ = false;
+  bool has_stuck_isr_ = false;  // K-ISR-7: healing does not end that
+  Instant peace_resumes_ = Instant::max();
   Answer answer_;
   std::int64_t answers_ = 0;
 };

@@ -68,6 +68,19 @@ Witness& wait(Witness& witness, int milliseconds) {
 
 const sim::FaultStruck weather{0, "break", "broker-2 loses its connections"};
 
+TEST(AnswersInTime, CommitsMustBePromptAgainAfterHealing) {
+  const auto slow_commit = [](bool heals_everything, int milliseconds_later) {
+    Witness witness = begin();
+    witness.state(weather).state(sim::FaultHealed{"healed", heals_everything});
+    wait(witness, milliseconds_later).state(appends(0));
+    return wait(witness, 30).state(commits(1)).state(answers(0)).end().broken();
+  };
+
+  EXPECT_EQ(slow_commit(true, 121'000), Clauses{"K-REP-26"});
+  EXPECT_EQ(slow_commit(true, 119'000), Clauses{});
+  EXPECT_EQ(slow_commit(false, 121'000), Clauses{});
+}
+
 TEST(AnswersInTime, WhatIsCommittedIsAnsweredSoon) {
   Witness soon = begin();
   soon.state(appends(0)).state(commits(1));
