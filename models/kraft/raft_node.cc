@@ -10,6 +10,8 @@
 
 #include "models/kraft/facts.h"
 #include "models/kraft/probes.h"
+#include "models/kraft/steps.h"
+#include "sim/show_step.h"
 
 namespace logquake::kafka::kraft {
 
@@ -88,6 +90,13 @@ void RaftNode::step(const std::function<void(Quorum&)>& change) {
       quorum_.is_controller() && std::exchange(recorded_, now) != now)
     node_.record(RoleChanged{options_.rules.self, std::string(role), election.epoch,
                              election.leader, election.voted, quorum_.log().end()});
+  show_step(node_, RaftStateSaved{{},
+                                  options_.rules,
+                                  quorum_.role(),
+                                  election,
+                                  quorum_.log(),
+                                  quorum_.high_watermark(),
+                                  quorum_.voters()});
   options_.on_step();
   if (summary() != before) changed_.notify_all();
   if (quorum_.deadline() < wakes_at_) timer_moved_.notify_all();
@@ -121,11 +130,15 @@ void RaftNode::send_to(BrokerId voter, sim::Signal& wanted) {
     const RaftRequest request = quorum_.next_request();
     const auto epoch = quorum_.election().epoch;
     lock.unlock();
+    show_step(node_, RaftRequestSent{{}, request});
     const auto response =
         link.call<RaftResponse>(options_.voters.at(voter), request, options_.request_timeout);
     node_.yield(before_raft_response);
     if (quorum_.election().epoch != epoch) node_.probe(response_after_election);
-    step([&](Quorum& quorum) { quorum.on_response(voter, request, response, node_.now()); });
+    step([&](Quorum& quorum) {
+      if (response) show_step(node_, RaftResponseTaken{{}, voter, request, *response});
+      quorum.on_response(voter, request, response, node_.now());
+    });
     reconnect_backoff =
         response ? Duration{} : std::clamp<Duration>(2 * reconnect_backoff, 50ms, 500ms);
     if (!response || !response->is_ok)
@@ -135,7 +148,10 @@ void RaftNode::send_to(BrokerId voter, sim::Signal& wanted) {
 
 RaftResponse RaftNode::handle(const RaftRequest& request) {
   RaftResponse response;
-  step([&](Quorum& quorum) { response = quorum.on_request(request, node_.now()); });
+  step([&](Quorum& quorum) {
+    show_step(node_, RaftRequestTaken{{}, request});
+    response = quorum.on_request(request, node_.now());
+  });
   if (request.api != RaftApi::fetch || quorum_.has_news_for(request)) return response;
   changed_.wait_until([&] { return quorum_.has_news_for(request); }, 500ms);  // K-KR-4
   node_.yield(before_fetch_answer);

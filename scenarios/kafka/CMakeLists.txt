@@ -23,6 +23,13 @@ logquake_library(kafka_system
     checkers/recovery_time.cc
     checkers/removals.cc
     checkers/replaced_members.cc
+    checkers/kraft_partitions.cc
+    checkers/metadata_records.cc
+    checkers/partition_states.cc
+    checkers/raft_steps.cc
+    checkers/replica_files.cc
+    checkers/replica_responses.cc
+    checkers/replica_steps.cc
     checkers/replicas_agree.cc
     checkers/sends_end.cc
     checkers/sequences_go_on.cc
@@ -95,6 +102,7 @@ logquake_test(systems
   SOURCES
     checkers/acked_records_survive_test.cc
     checkers/answers_in_time_test.cc
+    checkers/broker_steps_test.cc
     checkers/committed_offsets_exist_test.cc
     checkers/consumer_groups_test.cc
     checkers/controller_epochs_test.cc

@@ -5,12 +5,15 @@
 #include <string_view>
 
 #include "models/broker/cluster_facts.h"
+#include "models/broker/kraft/steps.h"
 #include "models/kraft/defects.h"
 #include "models/kraft/facts.h"
 #include "models/kraft/probes.h"
+#include "models/kraft/steps.h"
 #include "models/protocol/raft_voters.h"
 #include "models/protocol/wire/stored_value.h"
 #include "sim/base/hash.h"
+#include "sim/show_step.h"
 
 namespace logquake::kafka::kraft {
 
@@ -105,6 +108,7 @@ void KraftServer::apply_committed() {
     state_.apply(batch_in(log.snapshot.data));
     applied_end_ = changed_end_ = log.start();
     node_.record(SnapshotLoaded{config_.broker_id, applied_end_});
+    show_step(node_, MetadataAdopted{{}, applied_end_, state_});
   }
   for (; applied_end_ < raft_.quorum().high_watermark(); ++applied_end_) {
     const Entry& entry = log.at(applied_end_);
@@ -113,6 +117,7 @@ void KraftServer::apply_committed() {
     bytes_since_snapshot_ += no_op_bytes + std::ssize(entry.data);
     if (entry.data.empty()) continue;
     const auto batch = batch_in(entry.data);
+    show_step(node_, MetadataReplayed{{}, applied_end_, batch});
     cluster_.trace.on_committed(node_, config_, applied_end_, ControllerEpoch(entry.epoch), state_,
                                 batch);
     state_.apply(batch);
@@ -151,6 +156,7 @@ void KraftServer::follow_role() {
     active_ = std::make_unique<ActiveController>(config_, mistakes, state_, node_.now());
     active_epoch_ = ControllerEpoch(quorum.election().epoch);
     node_.record(ControllerElected{config_.broker_id, active_epoch_});
+    show_step(node_, MetadataAdopted{{}, quorum.log().end(), state_, true});
     run_ticks();
   }
 }
@@ -177,6 +183,9 @@ std::int64_t KraftServer::write(const std::function<void(ActiveController&)>& de
     active_->begin(node_.now(), quorum.log().end());
     decide(*active_);
     const auto batch = active_->take_batch();
+    if (!even_nothing)
+      show_step(node_,
+                ControllerDecided{{}, config_, batch, quorum.log().end(), quorum.election().epoch});
     if (batch != MetadataBatch{}) quorum.append(wire::to_stored(batch));
     if (even_nothing) quorum.append({});
     end = quorum.log().end();
@@ -210,6 +219,7 @@ ControllerReply KraftServer::handle(const sim::Payload& request) {
   const auto arrival = ++arrivals_;
   ControllerReply reply;
   const auto end = write([&](ActiveController& controller) {
+    show_step(node_, ControllerAsked{{}, request, reply});
     if (is_overtaken(request, arrival)) {
       reply = {ErrorCode::duplicate_broker_registration};
       return;
@@ -247,9 +257,14 @@ void KraftServer::accept() {
 void KraftServer::serve(sim::Connection& connection) {
   while (const auto request = connection.receive(config_.connections_max_idle)) {
     const auto* of_raft = request->as<RaftRequest>();
-    if (!connection.send(of_raft != nullptr ? sim::Payload(raft_.handle(*of_raft))
-                                            : sim::Payload(handle(*request))))
-      return;
+    auto response =
+        of_raft != nullptr ? sim::Payload(raft_.handle(*of_raft)) : sim::Payload(handle(*request));
+    if (of_raft != nullptr) {
+      show_step(node_, RaftResponseSent{{}, *of_raft, *response.as<RaftResponse>()});
+    } else {
+      show_step(node_, ControllerAnswered{{}, *request, *response.as<ControllerReply>()});
+    }
+    if (!connection.send(std::move(response))) return;
   }
 }
 

@@ -5,10 +5,12 @@
 #include <utility>
 
 #include "models/broker/facts.h"
+#include "models/broker/replication/steps.h"
 #include "models/broker/replication_probes.h"
 #include "sim/base/check.h"
 #include "sim/base/format.h"
 #include "sim/base/hot.h"
+#include "sim/show_step.h"
 
 namespace logquake::kafka {
 
@@ -116,7 +118,11 @@ void Partition::perform(const ReplicaEffects& effects) {
                                                .log_end = log_.log_end()});
     notify();
   }
-  if (effects.propose) context_.propose(*this, *effects.propose);
+  if (effects.propose) {
+    show_step(context_.node,
+              IsrProposed{{}, name_, effects.propose->isr, context_.metadata.live()});
+    context_.propose(*this, *effects.propose);
+  }
 }
 
 // ---- roles ----

@@ -6,11 +6,13 @@
 #include <utility>
 
 #include "models/broker/facts.h"
+#include "models/broker/replication/steps.h"
 #include "models/broker/replication_defects.h"
 #include "models/broker/replication_probes.h"
 #include "sim/base/format.h"
 #include "sim/base/hot.h"
 #include "sim/base/small_vector.h"
+#include "sim/show_step.h"
 
 namespace logquake::kafka {
 
@@ -171,6 +173,9 @@ Outcome<Partition*> ReplicaManager::get_or_create(const TopicPartition& partitio
   if (key >= hosted_.size()) hosted_.resize(key + 1);
   auto& entry = hosted_[key];
   if (!entry) entry = std::make_unique<Partition>(context_, partition, topic_id, **log);
+  show_step(node_,
+            PartitionHosted{
+                {}, *entry, config_.features().stores_topic_ids, config_.replica_lag_time_max});
   return entry.get();
 }
 

@@ -11,6 +11,7 @@
 #include "models/broker/config.h"
 #include "models/client/config.h"
 #include "scenarios/common/key_choices.h"
+#include "scenarios/kafka/checkers/broker_steps.h"
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/checkers/consumer_groups.h"
 #include "scenarios/kafka/checkers/kraft_metadata.h"
@@ -39,11 +40,13 @@ std::vector<KeyChoice> answer_keys() {
   return {duration_key("to_producers", times.to_producers,
                        "longest time from the commit of a batch to its `acks=all` response"),
           duration_key("in_peace", times.in_peace,
-                       "before any fault is injected: longest time from an append to its response, "
+                       "before faults, and from 120 s after healing: longest time from an append "
+                       "to its response, "
                        "and to its delivery"),
-          duration_key("rebalances", times.rebalances,
-                       "before any fault is injected: longest time from a member joining or "
-                       "leaving to the new assignment")};
+          duration_key(
+              "rebalances", times.rebalances,
+              "before faults, and from 120 s after healing: longest time from a member joining or "
+              "leaving to the new assignment")};
 }
 
 /// A checker that the scenario did not ask for does not make a run `unknown` by having nothing to check.
@@ -258,6 +261,23 @@ constexpr auto checker_rows = std::to_array<CheckerRow>({
     {"removals-are-allowed",
      "K-INV-21, 22: retention and compaction remove only what the topic's settings allow",
      has_brokers, watch_removals},
+    {"replica-steps-are-valid",
+     "K-REP-3, 11, 20, 30, K-LOG-61, 64, K-REC-3 to 5: a replica's appends, commits, responses and "
+     "files fit its role and its log",
+     has_only_simulated_clients, without_arguments<replica_steps_are_valid>},
+    {"partition-states-are-valid",
+     "K-REP-40, 43, K-ISR-6: each partition state in ZooKeeper follows from the one before, and "
+     "brokers are sent only stored states",
+     [](const KafkaPlan& plan) { return has_zookeeper(plan) && !plan.is_served; },
+     without_arguments<partition_states_are_valid>},
+    {"raft-steps-are-valid",
+     "K-KR-2, 8, 9, 23: a Raft node votes, leads, commits and responds only as its messages and "
+     "its disk allow",
+     has_kraft, without_arguments<raft_steps_are_valid>},
+    {"metadata-records-are-valid",
+     "K-INV-33, 34, K-REP-61, 63: each record of the KRaft controller follows from its request and "
+     "the records before it",
+     has_kraft, without_arguments<metadata_records_are_valid>},
     {.name = "recovers-in-time",
      .about =
          "K-INV-82: after healing, nothing stalls for longer than the timeouts in force explain",

@@ -47,7 +47,7 @@ void QuorumElections::note_role(const kafka::kraft::RoleChanged& fact, sim::Even
 }
 
 // With more than three voters, the Fetch that restarts the timer can come a whole period after the
-// first one of its majority.
+// first one of its majority (K-KR-24).
 void QuorumElections::judge_silence(const kafka::kraft::MajoritySilent& fact,
                                     Findings& findings) const {
   const auto limit = fetch_timeout_ * 3 / (fact.voters > 3 ? 1 : 2);

@@ -46,6 +46,7 @@ class AcknowledgedWritesSurvive : public SelectiveChecker {
   std::int64_t writes_ = 0;
 };
 
+// Kafka relies on this order (K-CTL-2).
 class EventsBeforeReplies : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
