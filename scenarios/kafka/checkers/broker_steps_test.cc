@@ -105,6 +105,7 @@ Witness after_storing(const LeaderAndIsr& next) {
 
 TEST(PartitionStates, AnElectionRaisesTheEpochAndAddsNoFollower) {
   EXPECT_EQ(after_storing({two, LeaderEpoch(1), {two}, {}}).broken(), Clauses{});
+  EXPECT_EQ(after_storing({one, LeaderEpoch(1), {one, two}, {}}).broken(), Clauses{"K-REP-40"});
   EXPECT_EQ(after_storing({two, LeaderEpoch(0), {two}, {}}).broken(), Clauses{"K-INV-15"});
   EXPECT_EQ(after_storing({two, LeaderEpoch(1), {two, three}, {}}).broken(), Clauses{"K-REP-40"});
 }

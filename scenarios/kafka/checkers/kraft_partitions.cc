@@ -107,9 +107,21 @@ struct PartitionRecordRules {
     require(after.isr == wanted, "K-ISR-6", "stores another ISR than the leader asked for");
   }
 
+  bool allows_unclean() const {
+    const auto* election = request.as<ElectLeader>();
+    return election != nullptr
+               ? election->is_unclean
+               : boolean_value(state.setting_of(after.topic, "unclean.leader.election.enable"))
+                     .value_or(decided.config.topic_defaults.unclean_leader_election_enable);
+  }
+
   /// Whether the leader comes from neither the ISR nor the ELR.
   bool check_election(const PartitionRecord& before) const {
     const auto in_sync = electable(before.isr);
+    // The timer's preferred elections are never unclean.
+    if (after.leader == no_broker && (!request.empty() || !decided.batch.brokers.empty()))
+      require(!allows_unclean() || electable(after.replicas).empty(), "K-REP-63",
+              "elects nobody although an unclean election is allowed");
     if (after.leader == no_broker || has(before.isr, after.leader)) {
       require(
           is_subset(after.isr, before.isr) && is_subset(in_sync, after.isr) && !after.is_unclean,
@@ -123,14 +135,8 @@ struct PartitionRecordRules {
     require(in_sync.empty() && after.isr.size() == 1, "K-REP-63",
             "elects a leader outside the ISR although the ISR is not empty");
     if (has(before.elr, after.leader)) return false;
-    const auto* election = request.as<ElectLeader>();
-    const bool allows_unclean =
-        election != nullptr
-            ? election->is_unclean
-            : boolean_value(state.setting_of(after.topic, "unclean.leader.election.enable"))
-                  .value_or(decided.config.topic_defaults.unclean_leader_election_enable);
     require(electable(before.elr).empty() &&
-                (after.is_unclean ? allows_unclean
+                (after.is_unclean ? allows_unclean()
                                   : after.leader == before.last_known_leader &&
                                         complete_replicas(before).empty()),
             "K-REP-63", "holds an unclean election that is not allowed or not needed");

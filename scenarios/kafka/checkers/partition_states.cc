@@ -2,6 +2,7 @@
 // ZooKeeper has accepted.
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "harness/scenario/step_checker.h"
 #include "models/broker/facts.h"
@@ -9,6 +10,7 @@
 #include "models/broker/zookeeper/zookeeper_schema.h"
 #include "models/protocol/alter_partition.h"
 #include "models/protocol/control.h"
+#include "models/protocol/partition_reassignments.h"
 #include "models/protocol/request_steps.h"
 #include "scenarios/common/checker_factory.h"
 #include "scenarios/common/disk_damage.h"
@@ -26,10 +28,11 @@ using scenario::Findings;
 class PartitionStatesAreValid : public scenario::StepChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
-    event.subscribe_to<RequestHandled, zookeeper::ZnodeCreated, zookeeper::ZnodeChanged,
-                       LiveBrokersChanged, LeaderElected, IsrAltered, ReplicasAssigned,
-                       sim::NodeLostDisk, sim::FaultStruck>();
+    event.subscribe_to<RequestTaken, RequestHandled, zookeeper::ZnodeCreated,
+                       zookeeper::ZnodeChanged, LiveBrokersChanged, LeaderElected, IsrAltered,
+                       ReplicasAssigned, sim::NodeLostDisk, sim::FaultStruck>();
     if (const auto* handled = event.as<RequestHandled>()) return check_request(*handled, findings);
+    if (const auto* taken = event.as<RequestTaken>()) return note_reassignments(*taken);
     if (told_.is_gap(event)) {
       is_complete_ = false;
       for (auto& [id, history] : partitions_) history.is_latest_known = false;
@@ -78,6 +81,12 @@ class PartitionStatesAreValid : public scenario::StepChecker {
     if (scenario::broker_of_node(node)) return;
     is_damaged_ = true;
     is_complete_ = false;
+  }
+
+  void note_reassignments(const RequestTaken& taken) {
+    const auto* request = taken.request.body.as<AlterPartitionReassignmentsRequest>();
+    if (request == nullptr) return;
+    for (const auto& topic : request->topics) reassigned_.insert(topic.name);
   }
 
   static std::string described(const LeaderAndIsr& state) {
@@ -129,6 +138,9 @@ class PartitionStatesAreValid : public scenario::StepChecker {
                      "the leader changes or leaves the ISR within its epoch");
     require(after.leader_epoch == before.leader_epoch + 1, "K-INV-13",
             "the leader epoch does not rise by one");
+    require(
+        after.leader != before.leader || after.isr != before.isr || reassigned_.contains(id.topic),
+        "K-REP-40", "an election changes neither the leader nor the ISR");
     require(replicas_without(after.isr, before.isr).empty() || after.isr == Replicas{after.leader},
             "K-REP-40", "an election adds followers to the ISR");
   }
@@ -227,6 +239,7 @@ class PartitionStatesAreValid : public scenario::StepChecker {
   scenario::FirstTold told_;
   std::map<TopicPartition, History> partitions_;
   std::map<Uuid, std::string> topics_;
+  std::set<std::string> reassigned_;      // topics; a reassignment raises leader epochs by itself
   std::map<sim::NodeId, Replicas> live_;  // as each controller knows them
   bool is_complete_ = true;               // the trace has shown every write
   bool is_damaged_ = false;

@@ -68,6 +68,9 @@ class RaftNodeRules {
     } else if (role_ == Role::leader && request.epoch == election_.epoch &&
                is_prefix(request.position, *log_)) {
       fetched_[{request.from, request.directory}] = request.position.end;
+      const Voter fetcher{request.from, request.directory};
+      if (request.position == position_ && !contains(caught_up_, fetcher))
+        caught_up_.push_back(fetcher);
     }
   }
 
@@ -184,7 +187,7 @@ class RaftNodeRules {
            std::ssize(state.voters);
   }
 
-  // K-KR-2, K-KR-8, K-KR-27. A broker without the controller role does not sync its log.
+  // K-KR-2, K-KR-8, K-KR-27.
   void check_disk(const RaftStateSaved& next, const sim::Disk& disk, bool is_rewritten) {
     const auto& log = next.log;
     if (next.election != election_) {
@@ -200,6 +203,7 @@ class RaftNodeRules {
                                                     keeps(election_.voted, next.election.voted)),
           "K-INV-30", "forgets its epoch, or changes its vote or its leader within one");
     }
+    // A broker without the controller role does not sync its log.
     if (contains(next.rules.voters, next.rules.self)) {
       require(is_durable(disk, metadata_log_file), "K-INV-31",
               "acts on metadata that it has not synced");
@@ -221,7 +225,11 @@ class RaftNodeRules {
     require(next.voters == newest, "K-KR-50", "uses other voters than the newest in its log");
     if (role_ == Role::leader && newest != voters_) {
       std::set<BrokerId> ids;
-      for (const auto& each : newest) ids.insert(each.id);
+      for (const auto& each : newest) {
+        ids.insert(each.id);
+        require(contains(voters_, each) || contains(caught_up_, each), "K-INV-84",
+                "adds a voter that has never caught up with it");  // K-KR-52
+      }
       require(has_committed_epoch() && ids.size() == newest.size() &&
                   std::abs(std::ssize(newest) - std::ssize(voters_)) == 1,
               "K-INV-84",
@@ -261,6 +269,7 @@ class RaftNodeRules {
       votes_.clear();
       pre_votes_.clear();
       fetched_.clear();
+      caught_up_.clear();
     }
     if (next.role == Role::leader) {
       require(has_majority(next, [&](const Voter& each) { return contains(votes_, each); }),
@@ -297,6 +306,7 @@ class RaftNodeRules {
   std::vector<Voter> votes_;
   std::vector<Voter> pre_votes_;
   std::map<std::pair<BrokerId, std::int32_t>, std::int64_t> fetched_;
+  std::vector<Voter> caught_up_;
   bool has_fetched_ = false;
 
   // From the message of the step in progress.
