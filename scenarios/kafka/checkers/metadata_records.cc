@@ -14,6 +14,10 @@
 namespace logquake::kafka::kraft::checks {
 namespace {
 
+bool is_about_session(const sim::Payload& request) {
+  return request.as<BrokerHeartbeat>() != nullptr || request.as<BrokerRegistration>() != nullptr;
+}
+
 /// One controller epoch, with the records that are not committed yet.
 struct ControllerTerm {
   struct Session {
@@ -217,8 +221,7 @@ class MetadataRecordsAreValid : public scenario::StepChecker {
     auto& unanswered = controllers_[event.node].unanswered;
     const auto found = std::ranges::find(unanswered, &answered.request, &Unanswered::request);
     // The quorum answers some other requests without the controller.
-    bool is_justified = answered.request.as<BrokerHeartbeat>() == nullptr &&
-                        answered.request.as<BrokerRegistration>() == nullptr;
+    bool is_justified = !is_about_session(answered.request);
     if (found != unanswered.end()) {
       is_justified = found->last_offset < committed_epochs_.size() &&
                      committed_epochs_[found->last_offset] == found->epoch;
