@@ -13,6 +13,12 @@ logquake_library(connect_system
     checkers/rows_converge.cc
     checkers/sinks_write_rows.cc
     checkers/sources_write_once.cc
+    checkers/steps/config_writes.cc
+    checkers/steps/rebalances.cc
+    checkers/steps/sink_batches.cc
+    checkers/steps/source_commits.cc
+    checkers/steps/source_positions.cc
+    checkers/steps/workers_follow_configs.cc
     checkers/table_is_fold.cc
     checkers/tasks_resume.cc
     checkers/tasks_run_once.cc
@@ -46,6 +52,7 @@ logquake_library(connect_system
     remedies.cc
     system.cc
     validate/topic_forecast.cc
+    views/applied_configs.cc
     views/captured_changes.cc
     views/carried_value.cc
     views/copy_work.cc
@@ -87,6 +94,8 @@ logquake_test(systems
     checkers/no_silent_drop_test.cc
     checkers/offsets_are_stored_test.cc
     checkers/rows_converge_test.cc
+    checkers/steps/task_steps_test.cc
+    checkers/steps/worker_steps_test.cc
     checkers/table_is_fold_test.cc
     plan/row_route_test.cc
     views/carried_value_test.cc

@@ -11,6 +11,7 @@
 #include "scenarios/common/limits.h"
 #include "scenarios/connect/checkers/cdc/wal_checkers.h"
 #include "scenarios/connect/checkers/checkers.h"
+#include "scenarios/connect/checkers/steps/step_checkers.h"
 #include "scenarios/connect/plan/connect_reader.h"
 #include "scenarios/connect/plan/mirror_reader.h"
 #include "scenarios/connect/plan/placed_connector.h"
@@ -97,6 +98,27 @@ CheckerFactory watch_restarts(const KafkaPlan& plan, const PlannedConnectors&) {
                                    settings["config.storage.topic"]);
 }
 
+// Clients of `serve` may use the workers' topics, groups and client ids.
+bool has_closed_workers(const KafkaPlan& plan, const PlannedConnectors& connectors) {
+  return has_connect(plan, connectors) && plan.worker && !plan.is_served;
+}
+bool has_config_topic(const KafkaPlan& plan, const PlannedConnectors& connectors) {
+  return has_closed_workers(plan, connectors) && !plan.cluster.standalone_connectors;
+}
+bool has_worker_group(const KafkaPlan& plan, const PlannedConnectors& connectors) {
+  return has_config_topic(plan, connectors) && has_workers(plan, connectors);
+}
+
+template <CheckerFactory (*make)(const connect::WorkerConfig&)>
+CheckerFactory with_worker(const KafkaPlan& plan, const PlannedConnectors&) {
+  return make(plan.worker.value());
+}
+
+CheckerFactory watch_source_commits(const KafkaPlan& plan, const PlannedConnectors&) {
+  return sources_commit_in_order(plan.worker.value(),
+                                 plan.cluster.standalone_connectors.has_value());
+}
+
 std::vector<KeyChoice> route_keys() {
   return {text_key("from", needed_key, "the source table, `database.table`"),
           text_key("to", needed_key, "the target table, `database.table`"),
@@ -157,6 +179,27 @@ constexpr auto checker_rows = std::to_array<CheckerRowWith<PlannedConnectors>>({
      "C-INV-70, C-INV-86: an exactly-once source commits each record once, together with its "
      "offset",
      has_exactly_once, without_arguments<sources_write_once>},
+    {"workers-follow-configs",
+     "C-INV-30, 32: a worker's connectors, tasks and statuses follow from the config records that "
+     "it has read",
+     has_config_topic, with_worker<workers_follow_configs>},
+    {"config-writes-are-allowed",
+     "C-CFG-9, C-INV-35, C-EOS-3: config records are written by the leader, in order, and before "
+     "what depends on them",
+     has_config_topic, with_worker<config_writes_are_allowed>},
+    {"rebalances-follow-protocol",
+     "C-GRP-4, 5, 11, 12: each Connect assignment fits the members' work and the configuration",
+     has_worker_group, with_worker<rebalances_follow_protocol>},
+    {"sources-commit-in-order",
+     "C-SRC-3, 4, 5: a running source task commits acknowledged offsets in order, and once more "
+     "when it stops",
+     has_closed_workers, watch_source_commits},
+    {"source-offsets-are-exact",
+     "C-JSO-55, C-DBZ-46, PG-DBZ-8: a record's offset covers its row and no later one",
+     has_closed_workers, without_arguments<source_offsets_are_exact>},
+    {"sinks-put-what-they-poll",
+     "C-SNK-2, 3, 5: a sink task puts exactly the records that it polled, and commits what it put",
+     has_closed_workers, with_worker<sinks_put_what_they_poll>},
     {.name = "source-offsets-are-stored",
      .about = "C-SRC-4: a source offset is stored soon after Kafka acknowledges its record",
      .keys = patience_key,

@@ -124,6 +124,7 @@ class NoSilentDrop : public SelectiveChecker {
     if (!skipped.error.empty()) skips.example = "; first error: " + skipped.error;
   }
 
+  // C-ERR-5.
   void judge(const connect::SinkOffsetsCommitted& committed, Findings& findings) const {
     if (with_zombies_.contains(committed.connector)) return;  // whose letter it is nobody can say
     for (const auto& [record, letter] : letters_) {

@@ -1,8 +1,10 @@
-// PG-INV-8 and 12: a connector confirms what it has stored, no more and not much later.
+// PG-INV-8 and 12, PG-DBZ-9: a connector confirms what it has stored, no more and not much later.
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 
+#include "harness/scenario/run_facts.h"
 #include "models/connect/worker/worker_config.h"
 #include "scenarios/common/checker_factory.h"
 #include "scenarios/connect/checkers/cdc/wal_checkers.h"
@@ -24,8 +26,8 @@ class SlotsFollowOffsets : public Checker {
       event.subscribe_to<connect::RecordProduced, connect::SourceRecordSkipped,
                          connect::SourceOffsetsCommitted, connect::OffsetCommitFailed,
                          connect::SlotChosen, connect::LsnConfirmed, connect::StreamingBegan,
-                         connect::TaskCancelled, connect::StatusWritten, postgres::StreamEnded,
-                         sim::FaultStruck, sim::Buggified>();
+                         connect::TaskCancelled, connect::StatusWritten, postgres::StreamStarted,
+                         postgres::StreamEnded, PhaseBegan, sim::FaultStruck, sim::Buggified>();
       on_offset_fact(event, findings);
       on_stream_fact(event, findings);
     });
@@ -33,7 +35,7 @@ class SlotsFollowOffsets : public Checker {
 
   void at_end(const Ending& ending, Findings& findings) override {
     for (const auto& [name, source] : sources_) {
-      if (!was_disturbed_ && ending.pending.empty())
+      if (!was_paused_ && ending.pending.empty() && ending.gone.empty())
         check_lag(*captures_->find(name), source, ending.now, findings);
     }
     if (confirmations_ > 0)
@@ -48,6 +50,7 @@ class SlotsFollowOffsets : public Checker {
     std::map<sim::NodeId, std::string> acknowledged;  // the offset of the latest record
     std::map<sim::NodeId, sim::EventId> latest;
     Instant streams_since{};
+    std::optional<Instant> commits_since;  // after healing, and without a failure
 
     void store(const std::string& offset) {
       stored =
@@ -78,7 +81,9 @@ class SlotsFollowOffsets : public Checker {
     } else if (const auto* stored = event.as<connect::SourceOffsetsCommitted>();
                auto* owner = source_of(stored)) {
       owner->store(stored->source_offset);
+      if (is_calm_ && was_disturbed_ && !owner->commits_since) owner->commits_since = event.at;
     } else if (auto* failed = source_of(event.as<connect::OffsetCommitFailed>())) {
+      failed->commits_since.reset();
       failed->store(failed->acknowledged[event.node]);
     } else if (auto* cancelled = source_of(event.as<connect::TaskCancelled>())) {
       cancelled->store(cancelled->acknowledged[event.node]);
@@ -104,12 +109,25 @@ class SlotsFollowOffsets : public Checker {
   void on_stream_fact(const sim::TraceEvent& event, Findings& findings) {
     if (event.as<sim::FaultStruck>() || event.as<sim::Buggified>()) {
       was_disturbed_ = true;
+      is_calm_ = false;
+      new_streams_.clear();
+      for (auto& [name, each] : sources_) each.commits_since.reset();
+    } else if (const auto* phase = event.as<PhaseBegan>()) {
+      is_calm_ |= phase->phase == "healing";
+    } else if (const auto* started = event.as<postgres::StreamStarted>()) {
+      if (is_calm_) new_streams_[started->slot] = false;
     } else if (const auto* status = event.as<connect::StatusWritten>()) {
-      was_disturbed_ |= status->status == "PAUSED";
-    } else if (auto* source = source_of(event.as<connect::StreamingBegan>())) {
+      was_paused_ |= status->status == "PAUSED";
+    } else if (const auto* began = event.as<connect::StreamingBegan>();
+               auto* source = source_of(began)) {
+      const auto stream =
+          new_streams_.find(captures_->find(began->connector)->settings().postgres.slot);
+      if (stream != new_streams_.end()) stream->second = true;
       source->streams_since = event.at;
     } else if (const auto* ended = event.as<postgres::StreamEnded>()) {
-      if (ended->timed_out && !was_disturbed_ && ended->host.starts_with("connect-"))
+      const auto fresh = new_streams_.extract(ended->slot);
+      const bool is_unbroken = !was_disturbed_ || (fresh && fresh.mapped());
+      if (ended->timed_out && is_unbroken && !was_paused_ && ended->host.starts_with("connect-"))
         findings.violation(
             "PG-INV-12",
             format("the reader of slot {} ran into wal_sender_timeout without any fault",
@@ -125,6 +143,9 @@ class SlotsFollowOffsets : public Checker {
         2 * flush_interval_ + settings.heartbeat_interval + settings.poll_interval + 30s;
     if (settings.heartbeat_interval <= Duration::zero() || !settings.postgres.confirms ||
         !capture.is_streaming())
+      return;
+    // After faults, the first reading of the stored offset may still time out.
+    if (was_disturbed_ && (!source.commits_since || now - *source.commits_since < limit + 60s))
       return;
     for (const auto& change : capture.changes()) {
       const auto& commit = *change.commit;
@@ -145,6 +166,9 @@ class SlotsFollowOffsets : public Checker {
   std::map<std::string, Source> sources_;
   std::int64_t confirmations_ = 0;
   bool was_disturbed_ = false;
+  bool was_paused_ = false;
+  bool is_calm_ = true;                      // before the first fault, or after healing
+  std::map<std::string, bool> new_streams_;  // by slot, since the last fault: its reader is alive
 };
 
 }  // namespace
