@@ -1,4 +1,4 @@
-// C-INV-87. A purged binary log excuses a stopped connector or replica, so each purge needs a cause.
+// C-INV-87, C-DB-64. A purged binary log excuses a stopped connector or replica, so each purge needs a cause.
 #include <algorithm>
 #include <cstdint>
 #include <map>

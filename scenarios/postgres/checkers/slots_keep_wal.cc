@@ -1,4 +1,4 @@
-// PG-INV-7: the positions of replication slots, and the WAL that they need.
+// PG-INV-7, PG-SLOT-4, PG-SLOT-5, PG-WAL-7: the positions of replication slots, and the WAL that they need.
 #include <algorithm>
 
 #include "scenarios/postgres/checkers/server_check.h"
@@ -14,7 +14,7 @@ class SlotsKeepWal : public ServerCheck {
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     event.subscribe_to<postgres::SlotMoved, postgres::StreamStarted, postgres::SlotCreated,
                        postgres::SlotStored, postgres::SlotRestored, postgres::WalRemoved,
-                       postgres::Started>();
+                       postgres::Started, postgres::CommitLogged>();
     if (!follow(event) || servers().damage()) return;
     if (const auto fault = fault_of(event, slots_[event.node]); !fault.empty())
       findings.violation("PG-INV-7", format("on {}, {}", event.node_name, fault));
@@ -37,13 +37,32 @@ class SlotsKeepWal : public ServerCheck {
   struct Slot {
     Position now;
     std::set<Position> stored;
+    bool has_risen = false;  // its restart_lsn, since its creation
   };
+
+  /// Empty unless a transaction that the slot must still send began before its restart_lsn.
+  std::string passed_transaction(const sim::TraceEvent& event, const std::string& name,
+                                 const Slot& slot, std::size_t newest) const {
+    if (!slot.has_risen || slot.now.confirmed == 0 || event.node_name != servers().primary() ||
+        !servers().server(event.node_name).slots.contains(name))
+      return {};
+    const auto& commits = servers().commits();
+    for (auto commit = commits.rbegin();
+         commit != commits.rend() && newest > 0 && commit->lsn >= slot.now.confirmed;
+         ++commit, --newest) {
+      if (!commit->changes->empty() && commit->changes->front().lsn < slot.now.restart)
+        return format("slot {} has {}, but commit {} began at {}", name, slot.now.text(),
+                      commit->commit, postgres::lsn_text(commit->changes->front().lsn));
+    }
+    return {};
+  }
 
   std::string fault_of(const sim::TraceEvent& event, std::map<std::string, Slot>& slots) {
     if (const auto* created = event.as<postgres::SlotCreated>()) {
       auto& slot = slots[created->slot];
       slot.now = {created->restart, created->confirmed};
       slot.stored.insert(slot.now);
+      slot.has_risen = false;
     } else if (const auto* stored = event.as<postgres::SlotStored>()) {
       slots[stored->slot].stored.insert({stored->restart, stored->confirmed});
     } else if (const auto* moved = event.as<postgres::SlotMoved>()) {
@@ -53,9 +72,17 @@ class SlotsKeepWal : public ServerCheck {
       if (before.confirmed != 0 &&
           (moved->restart < before.restart || moved->confirmed < before.confirmed))
         return format("slot {} moves back from {}", moved->slot, before.text());
+      if (moved->restart == before.restart) return {};
+      slots[moved->slot].has_risen = true;
+      return passed_transaction(event, moved->slot, slots[moved->slot], servers().commits().size());
+    } else if (event.as<postgres::CommitLogged>() != nullptr) {
+      for (const auto& [name, slot] : slots) {
+        if (auto fault = passed_transaction(event, name, slot, 1); !fault.empty()) return fault;
+      }
     } else if (const auto* restored = event.as<postgres::SlotRestored>()) {
       auto& slot = slots[restored->slot];
       slot.now = {restored->restart, restored->confirmed};
+      slot.has_risen = false;
       if (!restored->lost && !slot.stored.contains(slot.now))
         return format("slot {} comes back with {}, which were never stored", restored->slot,
                       slot.now.text());

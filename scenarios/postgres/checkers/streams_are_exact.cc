@@ -1,4 +1,4 @@
-// PG-INV-6: compares what logical decoding sends with what was committed.
+// PG-INV-6, PG-SLOT-2: compares what logical decoding sends with what was committed.
 #include <algorithm>
 
 #include "models/database/facts.h"
