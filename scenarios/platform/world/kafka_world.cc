@@ -80,7 +80,10 @@ KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan,
   auto settings = plan.cluster;
   stores_.prepare(settings, *operator_);
   settings.request_faults = request_faults_;
-  if (may_create_declared_topic(plan))
+  // A standalone worker has no internal topics to wait for, and its tasks would fail to create
+  // replicated topics while the brokers are still registering.
+  const bool outruns_brokers = plan.cluster.standalone_connectors && plan.operations.brokers > 1;
+  if (outruns_brokers || may_create_declared_topic(plan))
     settings.have_topics_been_created = {operator_, &operator_->has_created_topics};
   Cluster(std::move(settings)).place(simulation);
   simulation.add_node(std::string(operator_node), operator_at_work(plan.operations, operator_));
