@@ -11,6 +11,7 @@
 
 #include "models/client/facts.h"
 #include "models/connect/cdc/cdc_facts.h"
+#include "models/connect/cdc_postgres/wal_facts.h"
 #include "models/connect/facts.h"
 #include "models/connect/jdbc/jdbc_facts.h"
 #include "scenarios/common/checker_factory.h"
@@ -41,6 +42,9 @@ struct OffsetText {
     std::from_chars(rest.data(), rest.data() + rest.size(), value);
     return value;
   }
+  bool is_in_snapshot() const {
+    return has(R"(snapshot":true)") && !has(R"(last_snapshot_record":true)");
+  }
   bool is_binlog() const { return text.starts_with(R"({"ts_sec")"); }
   std::array<std::int64_t, 3> binlog_place() const {
     return {number(R"("pos":)"), number(R"("event":)"), number(R"("row":)")};
@@ -52,7 +56,8 @@ class SourceOffsetsAreExact : public SelectiveChecker {
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     event.subscribe_to<connect::RecordRead, connect::QueryStarted, connect::QueryRetried,
                        connect::SnapshotTaken, connect::StreamingBegan, connect::CaptureInterrupted,
-                       connect::SourceOffsetsCommitted, kafka::client::RecordDelivered>();
+                       connect::SourceOffsetsCommitted, kafka::client::RecordDelivered,
+                       connect::SlotChosen>();
     lives_.on_fact(event);
     if (const auto* read = event.as<connect::RecordRead>()) {
       if (Life& life = lives_.of(event, *read); life.zombies == 0)
@@ -69,11 +74,16 @@ class SourceOffsetsAreExact : public SelectiveChecker {
         check_query(*query, life, findings);
     } else if (const auto* retried = event.as<connect::QueryRetried>()) {
       for (auto& [name, table] : lives_.of(event, *retried).state.tables) table.was_reset = true;
+    } else if (const auto* chosen = event.as<connect::SlotChosen>()) {
+      needs_snapshot_[{std::string(event.node_name), chosen->connector}] =
+          chosen->offset == "null" || OffsetText{chosen->offset}.is_in_snapshot();
     } else if (const auto* snapshot = event.as<connect::SnapshotTaken>()) {
+      check_wal_start(lives_.of(event, snapshot->connector, 0), true, findings);
       lives_.of(event, snapshot->connector, 0).state = {
           .phase = snapshot->rows > 0 ? Phase::snapshot : Phase::none};
     } else if (const auto* streams = event.as<connect::StreamingBegan>()) {
       Life& life = lives_.of(event, streams->connector, 0);
+      check_wal_start(life, false, findings);
       if (life.state.phase == Phase::snapshot && life.zombies == 0)
         findings.violation(
             "C-DBZ-37",
@@ -118,8 +128,7 @@ class SourceOffsetsAreExact : public SelectiveChecker {
     if (task.phase == Phase::none) return;
     if (task.phase == Phase::query) return check_row(fact, task, findings);
     const OffsetText offset{fact.source_offset};
-    const bool is_in_snapshot =
-        offset.has(R"(snapshot":true)") && !offset.has(R"(last_snapshot_record":true)");
+    const bool is_in_snapshot = offset.is_in_snapshot();
     if (task.phase != Phase::stream) {
       if (task.phase == Phase::after_snapshot && !fact.table.empty())
         report_offset("C-DBZ-37", fact, "after an offset that marked its snapshot as complete",
@@ -225,6 +234,18 @@ class SourceOffsetsAreExact : public SelectiveChecker {
                     findings);
   }
 
+  void check_wal_start(const Life& life, bool has_snapshot, Findings& findings) {
+    const auto needs = needs_snapshot_.extract({life.node, life.connector});
+    const auto mode = lives_.setting(life, "snapshot.mode");
+    if (needs && needs.mapped() != has_snapshot && life.zombies == 0 &&
+        (mode == "" || mode == "initial"))
+      findings.violation(
+          "C-INV-26",
+          format("{} {}", life.connector,
+                 has_snapshot ? "repeats a snapshot that its stored offset marks as complete"
+                              : "streams without a complete snapshot"));
+  }
+
   static void check_wal_row(const connect::RecordRead& fact, const Task& task, Findings& findings) {
     const OffsetText now{fact.source_offset};
     const OffsetText before{task.offset};
@@ -261,7 +282,8 @@ class SourceOffsetsAreExact : public SelectiveChecker {
   }
 
   TaskLives<Task> lives_;
-  std::map<std::int64_t, std::string> stored_;  // offsets, by digest
+  std::map<std::pair<std::string, std::string>, bool> needs_snapshot_;  // by worker and connector
+  std::map<std::int64_t, std::string> stored_;                          // offsets, by digest
   std::map<std::string, std::int64_t> loaded_;  // the digest that each worker read last
   std::set<std::int64_t> offset_keys_;
 };

@@ -6,6 +6,7 @@
 #include "harness/scenario/checker_testing.h"
 #include "models/client/facts.h"
 #include "models/connect/cdc/cdc_facts.h"
+#include "models/connect/cdc_postgres/wal_facts.h"
 #include "models/connect/facts.h"
 #include "models/connect/jdbc/jdbc_facts.h"
 #include "scenarios/connect/checkers/steps/step_checkers.h"
@@ -153,6 +154,22 @@ TEST(SourceOffsetsAreExact, AStreamResumesAfterTheStoredRow) {
   EXPECT_EQ(resumes_with(3, 2), Clauses{});
   EXPECT_EQ(resumes_with(2, 1), Clauses{"C-INV-52"});
   EXPECT_EQ(resumes_with(3, 0), Clauses{"C-INV-51"});
+}
+
+TEST(SourceOffsetsAreExact, OnlyAnIncompleteSnapshotIsRepeated) {
+  const auto start = [](bool is_last, const auto& step) {
+    return broken_by(
+        source_offsets_are_exact(),
+        connect::SlotChosen{
+            .connector = "c",
+            .offset = format(R"({{"last_snapshot_record":{},"snapshot":true}})", is_last)},
+        step);
+  };
+
+  EXPECT_EQ(start(false, connect::SnapshotTaken{"c"}), Clauses{});
+  EXPECT_EQ(start(true, connect::StreamingBegan{"c"}), Clauses{});
+  EXPECT_EQ(start(true, connect::SnapshotTaken{"c"}), Clauses{"C-INV-26"});
+  EXPECT_EQ(start(false, connect::StreamingBegan{"c"}), Clauses{"C-INV-26"});
 }
 
 TEST(SinksPutWhatTheyPoll, FollowsABatchFromThePollToTheCommit) {

@@ -92,6 +92,9 @@ TEST(WorkersFollowConfigs, RunsOnlyWhatIsCommitted) {
       Clauses{});
   EXPECT_EQ(configured(commit(), connect::TasksCommitted{"c", 1}), Clauses{"C-INV-30"});
   EXPECT_EQ(configured(commit(), connect::TasksCommitted{"c", 1, true}, runs), Clauses{"C-INV-32"});
+  const Write pause{"target-state-c", R"({"state.v2":"PAUSED"})"};
+  EXPECT_EQ(configured(pause, start, status), Clauses{});
+  EXPECT_EQ(configured(pause, connect::Assigned{1, {"c"}}, start, status), Clauses{"C-TSK-1"});
   EXPECT_EQ(configured(start, status, start), Clauses{"C-TSK-4"});
   EXPECT_EQ(configured(start, connect::TaskStopped{"c"}), Clauses{"C-TSK-2"});
 }

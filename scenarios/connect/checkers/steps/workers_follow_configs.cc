@@ -26,8 +26,7 @@ class WorkersFollowConfigs : public SelectiveChecker {
     event.subscribe_to<sim::NodeStarted, connect::ConnectorConfigured, connect::ConnectorRemoved,
                        connect::TasksCommitted, connect::WorkerStarted, connect::GroupJoined,
                        connect::Assigned, connect::TaskStarted, connect::TaskStopped,
-                       connect::TaskFailed, connect::TaskCancelled, connect::ConnectorStarted,
-                       connect::StatusWritten>();
+                       connect::TaskFailed, connect::TaskCancelled, connect::StatusWritten>();
     configs_.on_fact(event);
     if (const auto* started = event.as<sim::NodeStarted>()) {
       workers_.erase(started->node);
@@ -47,8 +46,9 @@ class WorkersFollowConfigs : public SelectiveChecker {
     std::deque<std::string> changes;  // read, and not yet reported
     // A herder may act on a state that has passed meanwhile, so these have all since it last acted.
     std::set<std::string> wanted;
-    std::map<std::string, std::set<std::string>> targets;  // by connector, since the worker started
+    std::map<std::string, std::set<std::string>> targets;  // by connector
     bool is_started = false;
+    bool has_zombie = false;  // a cancelled task no longer follows the target state
     std::set<std::string> running;
     std::map<std::string, std::string> owed_status;  // by task
   };
@@ -123,6 +123,7 @@ class WorkersFollowConfigs : public SelectiveChecker {
       }
     }
     worker.wanted.clear();
+    worker.targets.clear();
     add_wanted(worker, configs_->of(event.node_name));
   }
 
@@ -141,9 +142,6 @@ class WorkersFollowConfigs : public SelectiveChecker {
       if (!worker.running.insert(task_name(*started)).second)
         findings.violation("C-TSK-4", format("{} starts task {} without having stopped it",
                                              event.node_name, task_name(*started)));
-      check_unpaused(worker, started->connector, event, findings);
-    } else if (const auto* connector = event.as<connect::ConnectorStarted>()) {
-      check_unpaused(worker, connector->connector, event, findings);
     } else if (const auto* failed = event.as<connect::TaskFailed>()) {
       worker.owed_status[task_name(*failed)] = "FAILED";
       worker.running.erase(task_name(*failed));
@@ -151,14 +149,18 @@ class WorkersFollowConfigs : public SelectiveChecker {
       worker.running.erase(task_name(*stopped));
     } else if (const auto* cancelled = event.as<connect::TaskCancelled>()) {
       worker.running.erase(task_name(*cancelled));
+      worker.has_zombie = true;
+    } else if (status != nullptr && status->task && !worker.has_zombie) {
+      const auto& targets = worker.targets[status->connector];
+      const auto is_only = [&targets](const char* target) {
+        return targets.size() == 1 && targets.contains(target);
+      };
+      if ((status->status == "RUNNING" && is_only("PAUSED")) ||
+          (status->status == "PAUSED" && is_only("STARTED")))
+        findings.violation("C-TSK-1",
+                           format("task {} is {} on {}, but its target state is {}", task,
+                                  status->status, event.node_name, *targets.begin()));
     }
-  }
-
-  static void check_unpaused(Worker& worker, const std::string& connector,
-                             const sim::TraceEvent& event, Findings& findings) {
-    if (worker.targets[connector] == std::set<std::string>{"PAUSED"})
-      findings.violation("C-TSK-1", format("{} starts an instance of {}, which is PAUSED",
-                                           event.node_name, connector));
   }
 
   sim::SharedView<AppliedConfigs> configs_;
