@@ -235,7 +235,6 @@ constexpr auto layers = std::to_array<Layer>({
     {"property_tests", "ALL"},
     {"conformance/released", "ALL"},
     {"conformance/clients", ""},
-    {"conformance/mutants", ""},
     {"conformance/programs", "ALL"},
     {"conformance/faults", "ALL"},
     {"conformance/fuzz", "scenarios/* models/* ENGINE"},

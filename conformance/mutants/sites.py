@@ -118,4 +118,4 @@ def mutated(source: bytes, numbered: dict[int, Site]) -> bytes:
     for number, each in sorted(numbered.items(), key=lambda item: -item[1].start):
         code = each.replacement.replace(SWITCH, f"::is_mutated<{number}>()")
         source = source[:each.start] + code.encode() + source[each.end:]
-    return b'#include "conformance/mutants/switch.h"\n#line 1\n' + source
+    return b'#include "conformance/mutants/switch.inc"\n#line 1\n' + source
