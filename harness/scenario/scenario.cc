@@ -4,6 +4,7 @@
 #include <array>
 #include <filesystem>
 #include <functional>
+#include <iterator>
 
 #include "harness/document/document.h"
 #include "harness/document/document_secrets.h"
@@ -140,7 +141,9 @@ std::optional<Scenario> prepared_for_sequences(Scenario scenario, std::uint64_t 
   };
   if (std::ranges::none_of(plan.steps, invokes)) return scenario;
   Value document = scenario.document;
-  document.set("fault", *to_value(plan).find("fault"));
+  auto& steps = document.set("fault", *to_value(plan).find("fault")).elements();
+  if (const auto* written = scenario.document.find("fault"))
+    std::ranges::copy_if(written->elements(), std::back_inserter(steps), is_branch_step);
   auto prepared =
       read_scenario(std::move(document), scenario.asked_for, *scenario.catalog, {}, problems);
   if (!prepared) return std::nullopt;

@@ -177,10 +177,13 @@ class Reader {
     if (!steps.empty() || rehearsal_ != Rehearsal::none) fact_kinds = fact_kinds_of(*scenario_.kit);
     std::vector<int> numbers;
     std::vector<int> branch_numbers;
+    // A branch belongs to one seed, whose nodes are known once the swarm has picked its settings.
+    const FaultTargets unchecked;
+    const auto& branch_targets = scenario_.document.find("swarm") != nullptr ? unchecked : targets;
     for (auto& table : steps) {
       const bool is_branch = table.has("branch") && table.boolean("branch", false);
-      if (auto step =
-              read_fault_step(table, is_branch ? branch_numbers : numbers, targets, fact_kinds)) {
+      if (auto step = read_fault_step(table, is_branch ? branch_numbers : numbers,
+                                      is_branch ? branch_targets : targets, fact_kinds)) {
         if (const auto* at = std::get_if<sim::AtInstant>(&step->when);
             at != nullptr && !is_branch && at->since_start >= scenario_.length)
           late_steps_.emplace_back(table.place_of("at"), table.path());
@@ -251,6 +254,7 @@ class Reader {
     Value plain = scenario_.document;
     plain.remove("swarm");
     if (auto* faults = plain.find("faults")) faults->remove("sequence");
+    if (auto* steps = plain.find("fault")) std::erase_if(steps->elements(), is_branch_step);
     for (const auto& trial : swarm_trials(scenario_.swarm)) {
       for (const auto& draw : trial.draws) {
         Value document = plain;
@@ -365,6 +369,11 @@ class Reader {
 };
 
 }  // namespace
+
+bool is_branch_step(const Value& step) {
+  const auto* branch = step.find("branch");
+  return branch != nullptr && branch->boolean();
+}
 
 void read_sections(Scenario& scenario, const Catalog& catalog, Rehearsal rehearsal,
                    Problems& problems) {
