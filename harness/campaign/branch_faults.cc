@@ -9,22 +9,6 @@
 namespace logquake::scenario {
 namespace {
 
-bool takes_node_out(const sim::Fault& fault) {
-  return traits_of(fault).family == FaultFamily::crash ||
-         std::holds_alternative<sim::Isolate>(fault);
-}
-
-bool is_in_mix(const sim::Fault& fault, const FaultMix& mix) {
-  // The aimed mix cuts the power only at chosen moments, and injects no disk errors.
-  if (mix.families.contains(FaultFamily::aimed) && traits_of(fault).family != FaultFamily::disk &&
-      !std::holds_alternative<sim::PowerLoss>(fault))
-    return true;
-  return mix.families.contains(traits_of(fault).family) ||
-         (takes_node_out(fault) && mix.families.contains(FaultFamily::moment)) ||
-         (std::holds_alternative<sim::ProcessCrash>(fault) &&
-          mix.families.contains(FaultFamily::succession));
-}
-
 /// The faults for which timing matters. None damages synced data, so none uses the fault budget.
 /// Crashes are listed twice because they lead to recovery code.
 std::vector<sim::Fault> timing_faults(const std::string& node, const std::string& peers,
@@ -39,21 +23,6 @@ std::vector<sim::Fault> timing_faults(const std::string& node, const std::string
           sim::Break{node, peers},
           sim::StallDisk{node, lasting},
           sim::FailSync{node, 1}};
-}
-
-bool can_bear_outage(const FaultTarget& victim, Instant from, Instant to,
-                     const FaultTargets& targets, const std::vector<NodeOutage>& outages) {
-  constexpr Duration recovery = 5s;  // as between random outages
-  int out = 0;
-  for (const auto& outage : outages) {
-    if (outage.from >= to + recovery || from - recovery >= outage.to) continue;
-    if (outage.node == victim.node) return false;
-    if (outage.group == victim.group) ++out;
-  }
-  if (const auto most = targets.most_down.find(victim.group); most != targets.most_down.end())
-    return out < most->second;
-  const auto members = std::ranges::count(targets.nodes, victim.group, &FaultTarget::group);
-  return out < std::max(1, static_cast<int>(members - 1) / 2);
 }
 
 /// All faults that may hit `victim` at that event.
@@ -86,6 +55,49 @@ std::vector<sim::Fault> allowed_faults(const FaultTarget& victim, const ReachedS
 
 }  // namespace
 
+bool takes_node_out(const sim::Fault& fault) {
+  return traits_of(fault).family == FaultFamily::crash ||
+         std::holds_alternative<sim::Isolate>(fault);
+}
+
+bool is_in_mix(const sim::Fault& fault, const FaultMix& mix) {
+  const auto family = traits_of(fault).family;
+  if (mix.families.contains(family)) return true;
+  if (family == FaultFamily::disk || family == FaultFamily::damage || family == FaultFamily::hold)
+    return false;
+  // The aimed mix cuts the power only at chosen moments.
+  if (mix.families.contains(FaultFamily::aimed) && !std::holds_alternative<sim::PowerLoss>(fault))
+    return true;
+  // A lost response is a connection that breaks at the right time.
+  return (family == FaultFamily::refusal && mix.families.contains(FaultFamily::network)) ||
+         (takes_node_out(fault) && mix.families.contains(FaultFamily::moment)) ||
+         (std::holds_alternative<sim::ProcessCrash>(fault) &&
+          mix.families.contains(FaultFamily::succession));
+}
+
+bool is_out(const std::string& node, Duration at, const std::vector<NodeOutage>& outages) {
+  return std::ranges::any_of(outages, [&](const NodeOutage& outage) {
+    return outage.node == node && outage.from <= at && at < outage.to;
+  });
+}
+
+bool can_bear_outage(const NodeOutage& added, const FaultMix& mix, const FaultTargets& targets,
+                     const std::vector<NodeOutage>& outages) {
+  if (mix.families.contains(FaultFamily::moment) || mix.families.contains(FaultFamily::succession))
+    return true;
+  constexpr Duration recovery = 5s;  // as between random outages
+  int out = 0;
+  for (const auto& outage : outages) {
+    if (outage.from >= added.to + recovery || added.from - recovery >= outage.to) continue;
+    if (outage.node == added.node) return false;
+    if (outage.group == added.group) ++out;
+  }
+  if (const auto most = targets.most_down.find(added.group); most != targets.most_down.end())
+    return out < most->second;
+  const auto members = std::ranges::count(targets.nodes, added.group, &FaultTarget::group);
+  return out < std::max(1, static_cast<int>(members - 1) / 2);
+}
+
 bool allows_branch_faults(const FaultMix& mix) {
   return mix.families.contains(FaultFamily::client) || mix.families.contains(FaultFamily::deed) ||
          std::ranges::any_of(timing_faults({}, {}, {}),
@@ -96,8 +108,6 @@ sim::FaultPlan draw_branch_fault(const ReachedState& at, const FaultMix& mix,
                                  const FaultTargets& targets,
                                  const std::vector<NodeOutage>& outages, sim::Random& random) {
   if (targets.nodes.empty()) return {};
-  const bool limits_outages = !mix.families.contains(FaultFamily::moment) &&
-                              !mix.families.contains(FaultFamily::succession);
   const auto teller = std::ranges::find(targets.nodes, at.node, &FaultTarget::node);
   constexpr int attempts = 4;
   for (int attempt = 0; attempt < attempts; ++attempt) {
@@ -107,12 +117,10 @@ sim::FaultPlan draw_branch_fault(const ReachedState& at, const FaultMix& mix,
     // From a race to a session timeout, and within the 15 s that random faults last.
     constexpr std::array<Duration, 5> durations{50ms, 500ms, 2s, 7s, 15s};
     const auto lasting = random.pick(durations);
-    const bool is_out = std::ranges::any_of(outages, [&](const NodeOutage& outage) {
-      return outage.node == victim.node && outage.from <= at.at && at.at < outage.to;
-    });
-    if (is_out) continue;
+    if (is_out(victim.node, at.at, outages)) continue;
     auto faults = allowed_faults(victim, at, peer, lasting, mix, targets);
-    if (limits_outages && !can_bear_outage(victim, at.at, at.at + lasting, targets, outages))
+    if (!can_bear_outage({victim.node, victim.group, at.at, at.at + lasting}, mix, targets,
+                         outages))
       std::erase_if(faults, takes_node_out);
     if (faults.empty()) continue;
 

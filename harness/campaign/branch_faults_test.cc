@@ -15,7 +15,7 @@ Keys drawn(std::set<FaultFamily> families, const std::vector<std::string>& spare
            const std::vector<NodeOutage>& outages = {}) {
   FaultTargets targets;
   for (const auto* node : {"a-1", "a-2", "a-3"}) targets.nodes.push_back({node, "a", spared});
-  const ReachedState at{.at = Instant(30s), .kind = "a.wrote", .occurrence = 1, .node = "a-1"};
+  const ReachedState at{.at = 30s, .kind = "a.wrote", .occurrence = 1, .node = "a-1"};
   FaultMix mix;
   mix.families = std::move(families);
   sim::Random random(1);
@@ -40,8 +40,8 @@ TEST(BranchFaults, LeaveSparedNodesAlone) {
 }
 
 TEST(BranchFaults, KeepAMajorityUpUnlessTheMixDoesNot) {
-  const NodeOutage soon{"a-2", "a", Instant(33s), Instant(40s)};
-  const NodeOutage long_ago{"a-2", "a", Instant(10s), Instant(20s)};
+  const NodeOutage soon{"a-2", "a", 33s, 40s};
+  const NodeOutage long_ago{"a-2", "a", 10s, 20s};
 
   EXPECT_EQ(drawn({crash}, {}, {soon}), Keys{});
   EXPECT_TRUE(drawn({crash}, {}, {long_ago}).contains("process_crash"));

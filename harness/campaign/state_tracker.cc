@@ -4,8 +4,6 @@
 
 #include "harness/scenario/run_facts.h"
 #include "sim/base/hash.h"
-#include "sim/injector.h"
-#include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
 namespace {
@@ -37,13 +35,14 @@ void StateTracker::on_fact(const sim::TraceEvent& event, sim::Simulation& simula
   const auto kind = event.type->kind_hash;
   const int occurrence = ++occurrences_[kind];
   const bool is_important = event.type->level >= sim::Level::info;
-  if (is_important) track_outages(event, simulation);
+  const auto now = event.at.time_since_epoch();
+  if (is_important) outages_.on_fact(event, now, simulation);
   if (event.node_name.empty()) return;
 
   const auto reach = [&](std::uint64_t state, bool is_major) {
     if (!seen_.insert(state).second) return;
-    states_.push_back({state, is_major, event.id, event.at, event.kind(), occurrence,
-                       std::string(event.node_name)});
+    states_.push_back(
+        {state, is_major, event.id, now, event.kind(), occurrence, std::string(event.node_name)});
   };
   if (occurrence == 1) reach(kind, true);
   // Probes record no event, so the next event stands in for them.
@@ -64,8 +63,8 @@ void StateTracker::on_fact(const sim::TraceEvent& event, sim::Simulation& simula
   constexpr Duration recent = 100ms;
   state.fold(event.at - node.last_at <= recent ? node.last_kind : std::uint64_t{0});
   if (is_important) {
-    const auto out = std::ranges::count_if(outages_, [&](const NodeOutage& outage) {
-      return outage.to > event.at && outage.group == group;
+    const auto out = std::ranges::count_if(outages(), [&](const NodeOutage& outage) {
+      return outage.to > now && outage.group == group;
     });
     state.fold(std::min<std::uint64_t>(static_cast<std::uint64_t>(out), 2));
     state.fold(shape_of_state(event.type->state(event.fact)));
@@ -73,31 +72,6 @@ void StateTracker::on_fact(const sim::TraceEvent& event, sim::Simulation& simula
     node.last_at = event.at;
   }
   reach(state.value(), false);
-}
-
-void StateTracker::track_outages(const sim::TraceEvent& event, sim::Simulation& simulation) {
-  if (const auto* struck = event.as<sim::FaultStruck>()) {
-    const auto* step = sim::find_step(simulation.injector().plan(), static_cast<int>(struck->step));
-    const auto* isolate = step == nullptr ? nullptr : std::get_if<sim::Isolate>(&step->what);
-    if (isolate == nullptr) return;
-    constexpr Duration until_healed = 8760h;  // the longest workload
-    const auto lasting = isolate->duration > Duration::zero() ? isolate->duration : until_healed;
-    for (const auto& node : struck->nodes)
-      outages_.push_back({node, simulation.node(node).group(), event.at, event.at + lasting});
-    return;
-  }
-  if (!event.kind().starts_with("node.") || event.node_name.empty()) return;
-  const auto open = std::ranges::find_if(outages_, [&event](const NodeOutage& outage) {
-    return outage.to == Instant::max() && outage.node == event.node_name;
-  });
-  const bool is_up =
-      event.as<sim::NodeStarted>() != nullptr || event.as<sim::NodeResumed>() != nullptr;
-  if (open != outages_.end()) {
-    if (is_up) open->to = event.at;
-  } else if (!is_up) {
-    outages_.push_back(
-        {std::string(event.node_name), simulation.node(event.node).group(), event.at});
-  }
 }
 
 }  // namespace logquake::scenario

@@ -9,6 +9,7 @@
 #include <unordered_set>
 #include <vector>
 
+#include "harness/campaign/outage_tracker.h"
 #include "sim/simulation.h"
 
 namespace logquake::scenario {
@@ -18,18 +19,10 @@ struct ReachedState {
   std::uint64_t state = 0;
   bool is_major = false;  // a probe or a kind of event, rather than a new context for one
   sim::EventId event;
-  Instant at;
+  Duration at{};  // since the run began
   std::string_view kind;
   int occurrence = 0;  // of that kind during the workload, as a trigger counts
   std::string node;
-};
-
-/// A time in which a node was down, paused or isolated.
-struct NodeOutage {
-  std::string node;
-  std::string group;
-  Instant from;
-  Instant to = Instant::max();
 };
 
 /// An abstract state consists of a node's group, the kind of its event, the state that the event
@@ -41,7 +34,7 @@ class StateTracker {
 
   /// In the order of the run.
   const std::vector<ReachedState>& states() const { return states_; }
-  const std::vector<NodeOutage>& outages() const { return outages_; }
+  const std::vector<NodeOutage>& outages() const { return outages_.all(); }
 
  private:
   struct NodeContext {
@@ -50,7 +43,6 @@ class StateTracker {
     Instant last_at;
   };
   void on_fact(const sim::TraceEvent& event, sim::Simulation& simulation);
-  void track_outages(const sim::TraceEvent& event, sim::Simulation& simulation);
 
   bool is_in_load_ = false;
   std::size_t probes_seen_ = 0;
@@ -59,7 +51,7 @@ class StateTracker {
   std::unordered_map<std::uint64_t, NodeContext> nodes_;
   std::unordered_set<std::uint64_t> seen_;
   std::vector<ReachedState> states_;
-  std::vector<NodeOutage> outages_;
+  OutageTracker outages_;
 };
 
 }  // namespace logquake::scenario

@@ -53,9 +53,16 @@ class Branching : public testing::CommandLineTest {
     }
     return {};
   }
+};
+
+/// The parameter is the value of `faults.guided`.
+class GuidedBy : public Branching, public ::testing::WithParamInterface<std::string> {
+ protected:
+  static std::string search() { return "faults.guided=" + GetParam(); }
 
   testing::Answer guided(const std::string& out, const Words& more = {}) {
-    Words words{"hunt", "./busy.toml", "--guided", "--seeds", "1..10", "--out", out};
+    Words words{"hunt",  "./busy.toml", "--guided", "--seeds", "1..10",
+                "--out", out,           "--set",    search()};
     words.insert(words.end(), more.begin(), more.end());
     return ask(words);
   }
@@ -122,10 +129,15 @@ TEST_F(Branching, RefusesAFaultThatCannotBeInjectedThere) {
   }
 }
 
-TEST_F(Branching, AGuidedHuntFindsWhatItsSeedsMissAndTheFindReplaysAndShrinks) {
+INSTANTIATE_TEST_SUITE_P(Branching, GuidedBy, ::testing::Values("states", "steps"));
+
+TEST_P(GuidedBy, AGuidedHuntFindsWhatItsSeedsMissAndTheFindReplaysAndShrinks) {
   ASSERT_EQ(ask({"hunt", "./calm.toml", "--seeds", "1..3"}).code, 0);
 
-  ASSERT_EQ(ask({"hunt", "./calm.toml", "--seeds", "1..3", "--guided", "--out", "h"}).code, 1);
+  ASSERT_EQ(
+      ask({"hunt", "./calm.toml", "--seeds", "1..3", "--guided", "--out", "h", "--set", search()})
+          .code,
+      1);
 
   for (const auto& line : json_lines("h/hunt.jsonl")) {
     if (line.value("verdict", "") != "violated") continue;
@@ -140,7 +152,7 @@ TEST_F(Branching, AGuidedHuntFindsWhatItsSeedsMissAndTheFindReplaysAndShrinks) {
   EXPECT_EQ(ask({"shrink", "h", "--runs", "20"}).code, 0);
 }
 
-TEST_F(Branching, AGuidedHuntIsTheSameForAnyJobsShardsAndInterruption) {
+TEST_P(GuidedBy, AGuidedHuntIsTheSameForAnyJobsShardsAndInterruption) {
   ASSERT_EQ(guided("whole", {"--jobs", "1"}).code, 0);
   const auto log = content_of("whole/hunt.jsonl");
   const auto report = Json::parse(content_of("whole/hunt.json"));
@@ -159,6 +171,17 @@ TEST_F(Branching, AGuidedHuntIsTheSameForAnyJobsShardsAndInterruption) {
   std::filesystem::resize_file("parallel/hunt.jsonl", log.size() / 2);
   EXPECT_EQ(ask({"hunt", "--resume", "parallel"}).code, 0);
   EXPECT_EQ(content_of("parallel/hunt.jsonl"), log);
+}
+
+TEST_F(Branching, MayNameANodeThatOnlySomeSeedsHave) {
+  const auto pause = [this](const std::string& node) {
+    return ask({"run", "./busy.toml", "--out", node, "--set",
+                R"(swarm.settings=[{key="gossip.nodes",among=[5],chance="1/1"}])", "--set",
+                R"(fault.+={at="1ms",branch=true,pause={for="1s",node=")" + node + "\"}}"});
+  };
+
+  EXPECT_EQ(pause("gossip-5").code, 0);
+  EXPECT_NE(pause("gossip-6").code, 0);
 }
 
 TEST_F(Branching, AGuidedHuntReportsARunThatKillsItsWorker) {

@@ -37,6 +37,7 @@ void draw_nothing(Value& document) {
   if (faults == nullptr) return;
   faults->remove("intensity");
   faults->remove("errors");
+  faults->remove("guided");
   faults->remove("mix");
   faults->remove("sequence");
   if (faults->entries().empty()) {

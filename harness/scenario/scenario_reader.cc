@@ -215,6 +215,7 @@ class Reader {
       scenario_.mix.families.insert(fault_families.begin(), fault_families.end());
     scenario_.mix.intensity = mix->ratio("intensity", scenario_.mix.intensity);
     scenario_.mix.errors = mix->boolean("errors", false);
+    mix->choice("guided", {"states", "steps"}, "states");  // the hunt reads it from the document
     scenario_.buggify = mix->boolean("buggify", false);
     scenario_.buggify_off = mix->texts("buggify-off");
     std::vector<std::string> sites;
