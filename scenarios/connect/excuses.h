@@ -309,8 +309,8 @@ inline constexpr CauseEntry at_least_once_offsets{"connect.at-least-once-offsets
                                                   "at-least-once source offsets"};
 inline constexpr CauseEntry emptied_table{"connect.emptied-table", "TRUNCATE or DROP TABLE"};
 inline constexpr CauseEntry skipped_operations{"connect.skipped-operations", "skipped.operations"};
-inline constexpr CauseEntry unlogged_rows{"connect.unlogged-rows",
-                                          "a foreign key's CASCADE, or sql_log_bin=0"};
+inline constexpr CauseEntry unlogged_rows{
+    "connect.unlogged-rows", "a foreign key's CASCADE, RENAME TABLE, or sql_log_bin=0"};
 inline constexpr CauseEntry failover{"connect.failover", "a failover"};
 inline constexpr CauseEntry repeated_snapshot{"connect.repeated-snapshot",
                                               "a restart before the snapshot's offset was stored"};

@@ -36,6 +36,10 @@ class Obstacles {
   std::optional<Obstacle> of_topic(const std::string& topic) const;
   /// Why sinks do not put the topic's records; nothing where no fact says.
   std::optional<Obstacle> of_sink(const std::string& topic) const;
+  /// Only what holds a sink up. One that skips records, or only updates rows, still advances.
+  std::optional<Obstacle> of_sink_lag(const std::string& topic) const {
+    return of_connector("sink", topic);
+  }
   /// Why source connectors read nothing; nothing where no fact says.
   std::optional<Obstacle> of_sources() const;
   /// Why the connector of that name does not get on.

@@ -152,7 +152,7 @@ std::vector<Pending> ConnectWorld::pending() const {
       plan_.uncompared, std::back_inserter(topics),
       [this](const std::string& topic) { return obstacles_->rejects_placeholder(topic); });
   for (const auto& [partition, line] : view_.sinks_behind(topics)) {
-    const auto obstacle = obstacles_->of_sink(topic_of(partition));
+    const auto obstacle = obstacles_->of_sink_lag(topic_of(partition));
     pending.push_back({line, "C-INV-60", obstacle ? obstacle->why : std::string(),
                        std::string(pending_sink), partition});
   }

@@ -274,7 +274,7 @@ std::vector<report::Flow> Ledger::flows(bool has_settled) {
     if (reader.is_hidden) continue;
     const auto& options = reader.options();
     const auto obstacle = outside_ != nullptr      ? std::nullopt
-                          : options.kind == "sink" ? obstacles_->of_sink(options.topic)
+                          : options.kind == "sink" ? obstacles_->of_sink_lag(options.topic)
                                                    : obstacles_->of_group(options.group);
     auto flow = reader.flow(fates, has_settled, simulation_.now(), obstacle ? obstacle->why : "");
     all.push_back(std::move(flow));

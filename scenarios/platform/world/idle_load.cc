@@ -98,7 +98,7 @@ class IdleParts {
     for (const auto& [partition, line] : load_.view.sinks_behind(load_.plan.uncompared)) {
       const auto topic = topic_of(partition);
       if (!sink.tables.contains(topic)) continue;
-      const auto obstacle = load_.obstacles.of_sink(topic);
+      const auto obstacle = load_.obstacles.of_sink_lag(topic);
       lines_.push_back(line + said(obstacle ? obstacle->why : ""));
     }
   }
