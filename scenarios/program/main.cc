@@ -41,11 +41,27 @@ namespace {
   std::_Exit(logquake::scenario::exit_harness_trouble);
 }
 
+#ifdef LOGQUAKE_HAS_MIMALLOC
+// By default mimalloc returns freed pages within milliseconds, so each run of a hunt would fault
+// its heap in again. A template, because the names of the options depend on the version.
+template <class Option = mi_option_t>
+void keep_freed_memory() {
+  [[maybe_unused]] constexpr long milliseconds = 10'000;  // jemalloc's default
+  if constexpr (requires { Option::mi_option_purge_delay; })
+    mi_option_set_default(Option::mi_option_purge_delay, milliseconds);
+  if constexpr (requires { Option::mi_option_decommit_delay; })
+    mi_option_set_default(Option::mi_option_decommit_delay, milliseconds);
+  if constexpr (requires { Option::mi_option_segment_decommit_delay; })
+    mi_option_set_default(Option::mi_option_segment_decommit_delay, milliseconds);
+}
+#endif
+
 }  // namespace
 
 int main(int argc, char** argv) {
   std::set_new_handler(exit_out_of_memory);
 #ifdef LOGQUAKE_HAS_MIMALLOC
+  keep_freed_memory();
   // mimalloc's operator new aborts without calling the new handler, which reports --memory.
   mi_register_error(
       [](int error, void*) {
