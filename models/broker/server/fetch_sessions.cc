@@ -32,7 +32,7 @@ FetchSessions::Resumed FetchSessions::resume(const FetchRequest& request, Instan
   }
   session->update(request);
   if (session->size() == 0) {
-    sessions_.erase(found);
+    close(session->id);
     return {};
   }
   session->last_used = now;
@@ -52,7 +52,12 @@ std::shared_ptr<FetchSession> FetchSessions::open(bool is_follower, FetchTargets
   session->is_follower = is_follower;
   session->created = session->last_used = now;
   sessions_.emplace(session->id, session);
+  by_creation_.emplace(now, session->id);
   return session;
+}
+
+void FetchSessions::close(std::int32_t id) {
+  if (const auto closed = sessions_.extract(id)) by_creation_.erase({closed.mapped()->created, id});
 }
 
 FetchRequest FetchSessions::in_full(FetchRequest request) const {
@@ -76,30 +81,36 @@ FetchRequest FetchSessions::in_full(FetchRequest request) const {
 bool FetchSessions::make_room(bool is_follower, std::size_t partitions, Instant now) {
   if (slots_ == 0) return false;
   if (sessions_.size() < slots_) return true;
-  const auto oldest = std::ranges::min_element(sessions_, {}, [](const auto& entry) {
-    return std::tuple(entry.second->last_used, entry.first);
+  const auto candidates = evictable(is_follower, now);
+  if (candidates.empty()) return false;
+  const auto* stalest = std::ranges::min(candidates, {}, [](const FetchSession* session) {
+    return std::tuple(session->last_used, session->id);
   });
-  if (now - oldest->second->last_used > eviction_age) {
-    sessions_.erase(oldest);
+  if (now - stalest->last_used > eviction_age) {
+    close(stalest->id);
     return true;
   }
   using Rank = std::tuple<bool, std::size_t, std::int32_t>;
-  const auto rank_of = [](const FetchSession& session) {
-    return Rank(session.is_follower, session.size(), session.id);
+  const auto rank_of = [](const FetchSession* session) {
+    return Rank(session->is_follower, session->size(), session->id);
   };
-  auto least = sessions_.end();
-  for (auto at = sessions_.begin(); at != sessions_.end(); ++at) {
-    const FetchSession& session = *at->second;
-    const bool may_go =
-        now - session.created > eviction_age || (is_follower && !session.is_follower);
-    if (may_go && (least == sessions_.end() || rank_of(session) < rank_of(*least->second)))
-      least = at;
-  }
+  const auto* least = std::ranges::min(candidates, {}, rank_of);
   // The newcomer has no id yet: among equals what is there stays.
-  if (least == sessions_.end() || Rank(is_follower, partitions, 0) < rank_of(*least->second))
-    return false;
-  sessions_.erase(least);
+  if (Rank(is_follower, partitions, 0) < rank_of(least)) return false;
+  close(least->id);
   return true;
+}
+
+// A rebalance storm fills the cache with young sessions, which a consumer need not search.
+std::vector<const FetchSession*> FetchSessions::evictable(bool for_follower, Instant now) const {
+  std::vector<const FetchSession*> found;
+  for (const auto& [created, id] : by_creation_) {
+    const bool is_old = now - created > eviction_age;
+    if (!is_old && !for_follower) break;
+    const FetchSession& session = *sessions_.at(id);
+    if (is_old || !session.is_follower) found.push_back(&session);
+  }
+  return found;
 }
 
 }  // namespace logquake::kafka

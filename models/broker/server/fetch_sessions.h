@@ -5,6 +5,9 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <set>
+#include <utility>
+#include <vector>
 
 #include "models/broker/server/fetch_session.h"
 #include "models/protocol/errors.h"
@@ -31,16 +34,18 @@ class FetchSessions {
   std::shared_ptr<FetchSession> open(bool is_follower, FetchTargets& targets, Instant now);
   /// The request with the partitions that an incremental one leaves out. Changes no session.
   FetchRequest in_full(FetchRequest request) const;
-  void close(std::int32_t id) { sessions_.erase(id); }
+  void close(std::int32_t id);
   std::size_t size() const { return sessions_.size(); }
 
  private:
   bool make_room(bool is_follower, std::size_t partitions, Instant now);
+  std::vector<const FetchSession*> evictable(bool for_follower, Instant now) const;
 
   sim::Random random_;
   std::size_t slots_;
   std::map<std::int32_t, std::shared_ptr<FetchSession>>
-      sessions_;  // a request in flight keeps its own
+      sessions_;                                            // a request in flight keeps its own
+  std::set<std::pair<Instant, std::int32_t>> by_creation_;  // the ids of sessions_
 };
 
 }  // namespace logquake::kafka

@@ -108,6 +108,17 @@ TEST_F(FetchSessionsTest, EvictsASmallerOldOneForALargerNewcomer) {
             ErrorCode::fetch_session_id_not_found);
 }
 
+TEST_F(FetchSessionsTest, ASessionThatIsGoneIsNotEvictedAgain) {
+  sessions.close(open(sessions, 1, at(0s)));
+  (void)sessions.resume(request_of(open(sessions, 1, at(0s)), 1, {}, {0}), at(0s));
+  open(sessions, 1, at(0s));
+  open(sessions, 1, at(100s));
+
+  EXPECT_NE(open(sessions, 1, at(121s)), 0);
+  EXPECT_EQ(open(sessions, 9, at(122s)), 0);
+  EXPECT_EQ(sessions.size(), 2U);
+}
+
 TEST_F(FetchSessionsTest, PrefersFollowers) {
   const auto consumer = open(sessions, 50, at(0s));
   const auto follower = open(sessions, 1, at(0s), true);
