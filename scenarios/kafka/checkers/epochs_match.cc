@@ -1,5 +1,4 @@
 #include <iterator>
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -10,6 +9,7 @@
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "scenarios/kafka/views/doomed_topics.h"
+#include "sim/base/cached_map.h"
 #include "sim/base/format.h"
 #include "sim/trace/shared_view.h"
 
@@ -23,13 +23,14 @@ class EpochsMatch : public SelectiveChecker {
     event.subscribe_to<kafka::BatchAppended, kafka::LogStartMoved>();
     history_.on_fact(event);
     if (const auto* appended = event.as<kafka::BatchAppended>()) {
-      if (doomed_.ever_had(topic_of(appended->partition))) return;
+      if (doomed_.ever_had(topic_part(appended->partition))) return;
       if (appended->as_leader) return note(*appended, event.id);
       judge(*appended, findings);
     } else if (const auto* moved = event.as<kafka::LogStartMoved>()) {
       auto& batches = written_[moved->partition];
       const auto start = history_->logs().partitions().at(moved->partition).lowest_start();
-      batches.erase(batches.begin(), batches.lower_bound({start, kafka::LeaderEpoch(-1)}));
+      while (!batches.empty() && batches.begin()->first.first < start)
+        batches.erase(batches.begin());
     } else {
       doomed_.on_fact(event);
     }
@@ -51,9 +52,9 @@ class EpochsMatch : public SelectiveChecker {
 
   // The epoch of the batch that ends where this one begins, in the same log.
   std::optional<kafka::LeaderEpoch> epoch_before(const kafka::BatchAppended& fact) const {
-    const auto& batches = history_->logs().find(fact.partition, fact.broker)->batches;
-    const auto own = batches.find(fact.base_offset);
-    if (own == batches.begin() || std::prev(own)->second.last_offset + 1 != fact.base_offset)
+    const auto& log = *history_->logs().find(fact.partition, fact.broker);
+    const auto own = log.first_from(fact.base_offset);
+    if (own == log.batches.begin() || std::prev(own)->second.last_offset + 1 != fact.base_offset)
       return std::nullopt;
     return std::prev(own)->second.epoch;
   }
@@ -112,7 +113,7 @@ class EpochsMatch : public SelectiveChecker {
 
   sim::SharedView<CleanHistory> history_;
   DoomedTopics doomed_;
-  std::map<std::string, std::map<std::pair<kafka::Offset, kafka::LeaderEpoch>, Written>> written_;
+  CachedMap<std::string, CachedMap<std::pair<kafka::Offset, kafka::LeaderEpoch>, Written>> written_;
   std::int64_t copies_ = 0;
 };
 

@@ -1,6 +1,5 @@
 #include <algorithm>
 #include <deque>
-#include <map>
 #include <memory>
 #include <string>
 #include <tuple>
@@ -12,6 +11,7 @@
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "scenarios/kafka/views/doomed_topics.h"
+#include "sim/base/cached_map.h"
 #include "sim/base/format.h"
 #include "sim/node.h"
 #include "sim/trace/shared_view.h"
@@ -34,9 +34,9 @@ class SequencesGoOn : public SelectiveChecker {
     const auto* appended = event.as<kafka::BatchAppended>();
     if (appended == nullptr) return doomed_.on_fact(event);
     if (appended->base_sequence < 0 || appended->partition.starts_with(kafka::offsets_topic) ||
-        doomed_.ever_had(topic_of(appended->partition)))
+        doomed_.ever_had(topic_part(appended->partition)))
       return;
-    auto& batches = batches_[{appended->partition, appended->broker, appended->producer_id}];
+    auto& batches = batches_.of(appended->partition, appended->broker, appended->producer_id);
     drop_what_is_gone(*appended, batches);
     if (appended->as_leader && !batches.empty() && event.at - batches.back().at < expiration_)
       judge(*appended, batches.back(), findings);
@@ -81,8 +81,10 @@ class SequencesGoOn : public SelectiveChecker {
       if (last.base_offset < log.start ||
           history_->logs().is_compacted(fact.partition, last.base_offset, last.leader_epoch))
         return batches.clear();
-      const auto logged = log.batches.find(last.base_offset);
-      if (logged != log.batches.end() && logged->second.fact == last.fact) return;
+      const auto logged = log.first_from(last.base_offset);
+      if (logged != log.batches.end() && logged->first == last.base_offset &&
+          logged->second.fact == last.fact)
+        return;
     }
   }
 
@@ -111,7 +113,7 @@ class SequencesGoOn : public SelectiveChecker {
   Duration expiration_;
   sim::SharedView<CleanHistory> history_;
   DoomedTopics doomed_;
-  std::map<std::tuple<std::string, kafka::BrokerId, kafka::ProducerId>, std::deque<Numbered>>
+  CachedMap<std::tuple<std::string, kafka::BrokerId, kafka::ProducerId>, std::deque<Numbered>>
       batches_;
   std::int64_t judged_ = 0;
 };
