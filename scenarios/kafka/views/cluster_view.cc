@@ -309,11 +309,9 @@ std::map<std::string, std::string> ClusterView::sinks_behind(
   std::map<std::string, std::string> behind;
   if (topics.empty()) return behind;
   for (const auto& [partition, state] : partitions_) {
-    const auto topic = topic_part(partition);
+    if (std::find(topics.begin(), topics.end(), topic_part(partition)) == topics.end()) continue;
     const auto next = put(partition);
-    if (next >= state.high_watermark ||
-        std::find(topics.begin(), topics.end(), topic) == topics.end())
-      continue;
+    if (next >= state.high_watermark) continue;
     behind[partition] =
         format("the sink is at offset {} of {} in {} (consumer lag {})", next, state.high_watermark,
                partition, state.high_watermark.value() - next.value());
