@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -81,8 +82,13 @@ class GroupHazards : public HazardWatch {
     } else if (const auto* commit = event.as<kafka::OffsetCommitted>()) {
       const Place place{commit->group, commit->partition};
       committed_[place] = commit->offset;
+      // The first commit may come after the deletion, with a position from before it.
+      if (const auto old = position_epochs_[place])
+        old_offsets_.try_emplace(place, OldOffset{commit->offset, *old});
     } else if (const auto* set = event.as<kafka::client::PositionSet>()) {
-      const auto old = old_offsets_.find({set->group, to_string(set->partition)});
+      const Place place{set->group, to_string(set->partition)};
+      position_epochs_[place].reset();
+      const auto old = old_offsets_.find(place);
       if (old != old_offsets_.end())
         old->second.resumed = set->why == "committed" && set->offset >= old->second.offset
                                   ? event.id
@@ -91,6 +97,9 @@ class GroupHazards : public HazardWatch {
       for (const auto& [place, offset] : committed_) {
         if (ended->has_partition(place.second))
           old_offsets_[place] = {offset, epochs_[place.second]};
+      }
+      for (auto& [place, epoch] : position_epochs_) {
+        if (ended->has_partition(place.second)) epoch = epochs_[place.second];
       }
       for (auto& [partition, epoch] : epochs_) {
         if (ended->has_partition(partition)) epoch = {};
@@ -119,6 +128,8 @@ class GroupHazards : public HazardWatch {
   std::map<std::string, kafka::LeaderEpoch> epochs_;  // by partition
   std::map<Place, kafka::Offset> committed_;
   std::map<Place, OldOffset> old_offsets_;
+  // For a position in a deleted partition: the last epoch of that partition.
+  std::map<Place, std::optional<kafka::LeaderEpoch>> position_epochs_;
 };
 
 }  // namespace
