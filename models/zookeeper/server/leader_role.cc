@@ -6,9 +6,11 @@
 #include "models/zookeeper/defects.h"
 #include "models/zookeeper/ensemble_facts.h"
 #include "models/zookeeper/probes.h"
+#include "models/zookeeper/service/steps.h"
 #include "models/zookeeper/storage/storage.h"
 #include "models/zookeeper/zab/zab_defects.h"
 #include "sim/base/format.h"
+#include "sim/show_step.h"
 
 namespace logquake::zookeeper {
 namespace {
@@ -76,6 +78,7 @@ void LeaderRole::receive_for_ever(const std::shared_ptr<Link>& link) {
     if (is_over() || link->is_closed()) break;
     if (!message) {
       post([this, link] {
+        if (!link->is_closed()) show_step(node(), steps::LinkClosed{{}, link->learner, false});
         link->close();
         const auto found = links_.find(link->learner);
         if (found == links_.end() || found->second != link) return;
@@ -96,6 +99,7 @@ void LeaderRole::receive_for_ever(const std::shared_ptr<Link>& link) {
 
 void LeaderRole::greet(const std::shared_ptr<Link>& link, const QuorumPacket& info) {
   if (settings().server(info.sid) == nullptr || info.sid == member_.id) return link->close();
+  show_step(node(), steps::PacketReceived{{}, info.sid, info});
   link->learner = info.sid;
   auto& current = links_[info.sid];
   if (current != nullptr) current->close();
@@ -106,12 +110,14 @@ void LeaderRole::greet(const std::shared_ptr<Link>& link, const QuorumPacket& in
 void LeaderRole::send(ServerId to, QuorumPacket packet) {
   const auto found = links_.find(to);
   if (found == links_.end()) return;
+  show_step(node(), steps::PacketSent{{}, to, packet});
   found->second->send(std::move(packet));
 }
 
 // ---- what learners say ----
 
 void LeaderRole::take(ServerId from, const QuorumPacket& packet) {
+  show_step(node(), steps::PacketReceived{{}, from, packet});
   switch (packet.type) {
     case PacketType::request: {
       if (!sequencer_) return;
@@ -162,6 +168,7 @@ void LeaderRole::act(const ZabAction& action) {
     const auto found = links_.find(dropped->learner);
     if (found == links_.end()) return;
     if (dropped->is_violation) node().record(ProtocolViolated{dropped->why});
+    show_step(node(), steps::LinkClosed{{}, dropped->learner, true});
     found->second->close();
     links_.erase(found);
   } else if (const auto* proposed = std::get_if<ProposeEpoch>(&action)) {

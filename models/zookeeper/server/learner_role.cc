@@ -7,8 +7,10 @@
 #include "models/zookeeper/ensemble_facts.h"
 #include "models/zookeeper/history_facts.h"
 #include "models/zookeeper/probes.h"
+#include "models/zookeeper/service/steps.h"
 #include "models/zookeeper/zab/zab_defects.h"
 #include "sim/base/format.h"
+#include "sim/show_step.h"
 
 namespace logquake::zookeeper {
 namespace {
@@ -95,16 +97,22 @@ void LearnerRole::receive_for_ever() {
   }
 }
 
+void LearnerRole::send(QuorumPacket packet) {
+  show_step(node(), steps::PacketSent{{}, leader_, packet});
+  link_->send(std::move(packet));
+}
+
 // ---- what the leader says ----
 
 void LearnerRole::take(const QuorumPacket& packet) {
+  show_step(node(), steps::PacketReceived{{}, leader_, packet});
   if (packet.type == PacketType::ping) {
     QuorumPacket answer;
     answer.type = PacketType::ping;
     answer.zxid = packet.zxid;
     for (const auto& [session, timeout] : std::exchange(touched_, {}))
       answer.touches.push_back({session, timeout});
-    return link_->send(std::move(answer));
+    return send(std::move(answer));
   }
   if (packet.type == PacketType::revalidate) return answer_question(packet);
   // Behind the commits that it speaks of, which are delivered by now (Z-SN-1).
@@ -136,7 +144,7 @@ void LearnerRole::act(const ZabAction& action) {
         node().record(ProposalAcked{sending->packet.zxid});
       }
     }
-    link_->send(sending->packet);
+    send(sending->packet);
   } else if (const auto* serving = std::get_if<StartServing>(&action)) {
     start_serving(is_observer_ ? "observer" : "follower", serving->epoch);
   }
@@ -161,7 +169,7 @@ void LearnerRole::submit(Work work) {
     packet.forwarded.timeout = work.timeout;
     if (const auto* request = work.message.as<Request>()) packet.forwarded.request = *request;
     order_.wait(std::move(work));
-    link_->send(std::move(packet));
+    send(std::move(packet));
   });
 }
 
@@ -179,7 +187,7 @@ bool LearnerRole::resume(SessionId session, Duration timeout) {
   packet.type = PacketType::revalidate;
   packet.session = session;
   packet.timeout = timeout;
-  link_->send(std::move(packet));
+  send(std::move(packet));
   answered_.wait_until([&] { return question->is_answered; });
   return question->is_alive;
 }

@@ -38,6 +38,7 @@ class LearnerRole : public MemberRole {
   };
   Duration patience() const;
   void receive_for_ever();
+  void send(QuorumPacket packet);
   void take(const QuorumPacket& packet);
   QuorumPacket as_read(const QuorumPacket& packet);
   void answer_question(const QuorumPacket& packet);

@@ -2,6 +2,8 @@
 
 #include "models/zookeeper/defects.h"
 #include "models/zookeeper/ensemble_facts.h"
+#include "models/zookeeper/service/steps.h"
+#include "sim/show_step.h"
 
 namespace logquake::zookeeper {
 namespace {
@@ -34,7 +36,9 @@ MemberElection::MemberElection(sim::Node& node, const ServerSettings& settings, 
       self_(self),
       rules_(self, verifier, election_settings(node, settings)),
       links_(node, settings, self,
-             [this](const Notification& heard) { perform(rules_.receive(heard, node_.now())); }),
+             [this](const Notification& heard) {
+               perform(rules_.receive(heard, node_.now()), &heard);
+             }),
       deadline_moved_(node, "the next wait of an election"),
       decided_(node, "a leader") {}
 
@@ -68,7 +72,8 @@ void MemberElection::keep_time() {
   }
 }
 
-void MemberElection::perform(const ElectionEffects& effects) {
+void MemberElection::perform(const ElectionEffects& effects, const Notification* received) {
+  show_step(node_, steps::Voted{{}, received, effects, rules_.deadline()});
   for (const auto& [to, notification] : effects.sends) links_.send(to, notification);
   if (effects.reconnect_all) links_.reconnect_all();
   if (effects.decision) {

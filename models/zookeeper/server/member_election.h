@@ -27,7 +27,7 @@ class MemberElection {
 
  private:
   void keep_time();
-  void perform(const ElectionEffects& effects);
+  void perform(const ElectionEffects& effects, const Notification* received = nullptr);
 
   sim::Node& node_;
   ServerId self_;

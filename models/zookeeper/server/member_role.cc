@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "models/zookeeper/ensemble_facts.h"
+#include "models/zookeeper/service/steps.h"
+#include "sim/show_step.h"
 
 namespace logquake::zookeeper {
 namespace {
@@ -33,12 +35,14 @@ void MemberRole::run() {
     const auto left = deadline() == Instant::max() ? sim::forever : deadline() - node().now();
     if (left <= Duration::zero()) {
       expire();
+      show_step(node(), steps::TurnEnded{{}, true, is_over_, deadline()});
     } else if (events_.empty()) {
       has_events_.wait(left);
     } else {
       const auto event = std::move(events_.front());
       events_.pop_front();
       event();
+      show_step(node(), steps::TurnEnded{{}, false, is_over_, deadline()});
       has_room_.notify_all();
     }
   }

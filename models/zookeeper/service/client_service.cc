@@ -8,12 +8,14 @@
 #include "models/zookeeper/probes.h"
 #include "models/zookeeper/service/immediate_requests.h"
 #include "models/zookeeper/service/reply_facts.h"
+#include "models/zookeeper/service/steps.h"
 #include "models/zookeeper/service/transaction_facts.h"
 #include "models/zookeeper/tree/read_requests.h"
 #include "models/zookeeper/tree/request_preparer.h"
 #include "models/zookeeper/tree/session_tracker.h"
 #include "models/zookeeper/wire/messages.h"
 #include "sim/base/format.h"
+#include "sim/show_step.h"
 
 namespace logquake::zookeeper {
 namespace {
@@ -45,6 +47,7 @@ ClientService::ClientService(sim::Node& node, const ServerSettings& settings, Se
       id_(id) {}
 
 void ClientService::open(std::shared_ptr<RequestRoute> route) {
+  show_step(node_, steps::ServiceOpened{{}, database_.tree()});
   route_ = std::move(route);
   opened_ = node_.now();  // a server that takes up another role begins anew
   counted_ = {};
@@ -114,6 +117,7 @@ void ClientService::serve(ClientConnection& connection) {
       if (const auto route = route_) route->wait_for_room();
       node_.yield(before_validation);
       if (!connection.stream.is_open() || !is_open()) break;
+      show_step(node_, steps::FromClient{{}, connection.id, connection.host, *message});
       take_request(connection, *message);
     }
   }
@@ -145,6 +149,7 @@ logquake::Result<sim::Payload> ClientService::receive(ClientConnection& connecti
 bool ClientService::greet(ClientConnection& connection) {
   auto message = receive(connection);
   if (!message) return false;
+  show_step(node_, steps::FromClient{{}, connection.id, connection.host, *message});
   if (const auto* word = message->as<FourLetterWord>()) answer(connection, *word);
   const auto* request = message->as<ConnectRequest>();
   if (request == nullptr || !is_open()) return false;   // Z-WP-16: not a word
@@ -193,6 +198,7 @@ bool ClientService::resume_session(ClientConnection& connection, const ConnectRe
   const auto is_known = [&] { return database_.tree().sessions().contains(session); };
   const bool was_known = is_known();
   const bool is_alive = route->resume(session, connection.timeout);
+  if (route == route_) show_step(node_, steps::Revalidated{{}, connection.id, is_alive});
   if (route != route_ || !connection.stream.is_open()) return false;
   // Its end may have been applied since the answer, when there was no connection to close.
   if (!is_alive || (was_known && !is_known())) {
@@ -255,6 +261,7 @@ void ClientService::disconnect(ConnectionId connection, std::string_view why) {
 }
 
 void ClientService::end(ClientConnection& connection, std::string_view why) {
+  show_step(node_, steps::ClientClosed{{}, connection.id, why});
   watches_.forget(connection.id);
   const auto owner = owners_.find(connection.session);
   if (owner != owners_.end() && owner->second == connection.id) owners_.erase(owner);
@@ -277,6 +284,7 @@ bool ClientService::is_one_too_many(const std::string& host) const {
 
 void ClientService::deliver(const Transaction& transaction, const Work& work) {
   auto applied = database_.apply(transaction);
+  show_step(node_, steps::Applied{{}, transaction});
   tell_of(node_, transaction, work.message.as<Request>(), applied);
   if (mistakes_.replies_before_watch) reply_to_write(transaction, work, applied);
   fire_watches(applied);
@@ -373,6 +381,7 @@ void ClientService::send_event(ClientConnection& connection, const WatchEvent& e
 }
 
 void ClientService::send(ClientConnection& connection, sim::Payload message) {
+  if (connection.stream.is_open()) show_step(node_, steps::ToClient{{}, connection.id, message});
   ++connection.counted.sent;
   ++counted_.sent;
   (void)connection.stream.send(std::move(message));  // a broken stream is noticed by its receiver

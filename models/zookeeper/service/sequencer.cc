@@ -6,7 +6,9 @@
 #include "models/zookeeper/defects.h"
 #include "models/zookeeper/facts.h"
 #include "models/zookeeper/probes.h"
+#include "models/zookeeper/service/steps.h"
 #include "models/zookeeper/tree/container_manager.h"
+#include "sim/show_step.h"
 
 namespace logquake::zookeeper {
 namespace {
@@ -45,6 +47,13 @@ Sequencer::Sequencer(sim::Node& node, const ServerSettings& settings, const Znod
 }
 
 Transaction Sequencer::prepare(const Work& work, ServerId server) {
+  auto transaction = transaction_for(work, server);
+  show_step(node_,
+            steps::Prepared{{}, work, server, unix_milliseconds(node_.wall_clock()), transaction});
+  return transaction;
+}
+
+Transaction Sequencer::transaction_for(const Work& work, ServerId server) {
   auto caller = caller_of(work.session, work.identities);
   switch (work.op) {
     case OpCode::create_session:
@@ -102,6 +111,7 @@ void Sequencer::keep_watch(const std::function<bool()>& is_over) {
     node_.sleep_for(next_bucket(node_.now(), settings_.tick_time) - node_.now());
     if (is_over()) return;
     expire_sessions();
+    show_step(node_, steps::SessionsChecked{});
     sweep_orphans();
     if (node_.now() >= next_container_check_) remove_empty_containers();
   }
@@ -142,7 +152,9 @@ void Sequencer::sweep_orphans() {
 void Sequencer::remove_empty_containers() {
   next_container_check_ = node_.now() + container_check;
   const auto now = unix_milliseconds(node_.wall_clock());
-  for (const auto& path : deletion_candidates(tree_, now)) {
+  const auto chosen = deletion_candidates(tree_, now);
+  show_step(node_, steps::ContainersChecked{{}, now, chosen});
+  for (const auto& path : chosen) {
     Work work;
     work.op = OpCode::delete_container;
     work.message = delete_container_request(path);

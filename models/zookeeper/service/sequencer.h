@@ -55,6 +55,7 @@ class Sequencer {
   struct Mistakes {
     bool expires_by_wall_clock = false;
   };
+  Transaction transaction_for(const Work& work, ServerId server);
   Caller caller_of(SessionId session, const Identities& identities) const;
   Instant session_clock() const;
   void expire_sessions();
