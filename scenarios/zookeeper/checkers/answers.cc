@@ -49,7 +49,8 @@ class Answers : public Checker {
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* phase = event.as<PhaseBegan>()) is_calm_ = is_calm_ || phase->phase == "load";
-    if (!is_calm_ || is_over_) return;
+    if (!is_calm_) return;
+    if (is_over_) return after_faults(event, findings);
     if (event.as<sim::FaultStruck>() != nullptr || event.as<sim::Buggified>() != nullptr) {
       is_over_ = true;
       return;
@@ -100,6 +101,12 @@ class Answers : public Checker {
   }
 
  private:
+  struct HealedSession {
+    std::int32_t first_xid = 0;  // sent after healing
+    bool works = false;
+    int open = 0;
+    Instant since{};
+  };
   struct Waiting {
     SessionId session;
     std::int32_t xid = 0;
@@ -107,6 +114,43 @@ class Answers : public Checker {
     Instant since;
     sim::EventId fact;
   };
+
+  // After healing, TCP may take long to retransmit. So the bound holds again for a session once a new
+  // write of it has gone all the way through, and until a server leaves the ensemble.
+  void after_faults(const sim::TraceEvent& event, Findings& findings) {
+    if (const auto* phase = event.as<PhaseBegan>())
+      is_healed_ = is_healed_ || phase->phase == "healing";
+    if (!is_healed_) return;
+    if (event.as<sim::FaultStruck>() != nullptr || event.as<sim::NodeExited>() != nullptr ||
+        event.as<zookeeper::ServingStopped>() != nullptr) {
+      healed_.clear();
+    } else if (const auto* sent = event.as<zookeeper::RequestSent>()) {
+      auto& session = healed_.try_emplace(sent->session, HealedSession{sent->xid}).first->second;
+      if (session.open++ == 0) session.since = event.at;
+    } else if (const auto* reply = event.as<zookeeper::ReplyReceived>()) {
+      if (auto* session = end_wait(reply->session, reply->xid, event.at, findings))
+        session->works =
+            session->works || (is_write(reply->op) && reply->error == zookeeper::ErrorCode::ok);
+    } else if (const auto* lost = event.as<zookeeper::RequestLost>()) {
+      end_wait(lost->session, lost->xid, event.at, findings);
+      healed_.erase(lost->session);
+    } else if (const auto* connected = event.as<zookeeper::ClientConnected>()) {
+      healed_.erase(connected->session);
+    }
+  }
+
+  HealedSession* end_wait(SessionId id, std::int32_t xid, Instant now, Findings& findings) {
+    const auto found = healed_.find(id);
+    if (found == healed_.end() || xid < found->second.first_xid) return nullptr;
+    auto& session = found->second;
+    --session.open;
+    if (now - std::exchange(session.since, now) > longest_wait && session.works) {
+      findings.violation("Z-INV-28", format("session {} has waited for the reply to request {} for "
+                                            "more than {}, although all faults had healed",
+                                            hex_of(id), xid, to_text(longest_wait)));
+    }
+    return &session;
+  }
 
   void judge_waiting(Instant now, Findings& findings) {
     if (now < next_due_) return;
@@ -145,6 +189,8 @@ class Answers : public Checker {
   bool servers_are_patient_ = true;  // with each other
   bool is_calm_ = false;
   bool is_over_ = false;
+  bool is_healed_ = false;
+  std::map<SessionId, HealedSession> healed_;
   std::deque<Waiting> waiting_;
   Instant next_due_;  // nobody has waited too long before
   std::map<SessionId, std::string> connected_;

@@ -53,6 +53,27 @@ TEST(ZookeeperAnswers, MayTakeLongOnceAFaultHasStruck) {  // Z-INV-28
             Clauses{});
 }
 
+TEST(ZookeeperAnswers, ComeWithinASecondAgainOnceAWriteHasSucceededAfterHealing) {  // Z-INV-28
+  const auto after = [](zookeeper::OpCode op, Duration time) {
+    auto first = reply();
+    first.op = op;
+    return answers_witness()
+        .on("", sim::FaultStruck{})
+        .on("", PhaseBegan{"healing"})
+        .on("client", request())
+        .later(5s)
+        .on("client", first)
+        .on("client", request())
+        .later(time)
+        .on("client", reply())
+        .broken();
+  };
+
+  EXPECT_EQ(after(zookeeper::OpCode::create, 900ms), Clauses{});
+  EXPECT_EQ(after(zookeeper::OpCode::create, 1100ms), Clauses{"Z-INV-28"});
+  EXPECT_EQ(after(zookeeper::OpCode::exists, 1100ms), Clauses{});
+}
+
 TEST(ZookeeperAnswers, NeedNoNewConnectionAndNoNewLeader) {  // Z-INV-28
   EXPECT_EQ(
       answers_witness().on("client", zookeeper::ClientDisconnected{first_session, "", 0}).broken(),
