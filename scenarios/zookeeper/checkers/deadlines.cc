@@ -61,6 +61,7 @@ class Deadlines : public Checker {
     Duration timeout{};
     std::set<std::string> servers;  // that have a connection of it
     Instant silent_since;
+    bool is_traced = false;    // else its client may ask for its end without a trace event
     bool may_be_over = false;  // its end was asked for, or is on its way
     sim::EventId fact;
   };
@@ -110,7 +111,9 @@ class Deadlines : public Checker {
     established_ = event.at;
     // What it begins with may hold the ends of sessions that nobody told of (Z-SY-9).
     if (zxid > delivered_)
-      std::erase_if(sessions_, [](const auto& one) { return one.second.may_be_over; });
+      std::erase_if(sessions_, [](const auto& one) {
+        return one.second.may_be_over || !one.second.is_traced;
+      });
     for (auto& [id, session] : sessions_) session.may_be_over = false;
   }
   void leave(const std::string& node, Instant now) {
@@ -141,6 +144,9 @@ class Deadlines : public Checker {
       found->second.silent_since = event.at;
     } else if (const auto* expired = event.as<zookeeper::SessionExpired>()) {
       doubt(expired->session);
+    } else if (const auto* connected = event.as<zookeeper::ClientConnected>()) {
+      const auto found = sessions_.find(connected->session);
+      if (found != sessions_.end()) found->second.is_traced = true;
     } else if (const auto* sent = event.as<zookeeper::RequestSent>()) {
       if (sent->op == OpCode::close_session) doubt(sent->session);
     } else if (const auto* over = event.as<zookeeper::SessionClosed>()) {

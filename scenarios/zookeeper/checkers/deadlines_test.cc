@@ -90,5 +90,22 @@ TEST(ZookeeperDeadlines, EndSessionsThatNobodyHearsFrom) {  // Z-INV-13
       << "a new leader gives it all its time again (Z-SE-19)";
 }
 
+TEST(ZookeeperDeadlines, AllowForAnUntracedCloseInTheHistoryOfANewLeader) {  // Z-SY-9
+  auto untraced =
+      deadlines_witness().on("b", zookeeper::SessionCreated{first_session, "client", 6s, z(1, 1)});
+  auto traced = untraced;
+  traced.on("client", zookeeper::ClientConnected{first_session, "b:2181", 6s});
+  for (auto* story : {&untraced, &traced}) {
+    story->on("", sim::NodeExited{"a", ""})
+        .on("", sim::NodeExited{"b", ""})
+        .on("c", zookeeper::ServingStarted{"leader", 2, z(1, 2), 0})
+        .later(60s)
+        .on("c", nothing_else);
+  }
+
+  EXPECT_EQ(untraced.broken(), Clauses{});
+  EXPECT_EQ(traced.broken(), Clauses{"Z-INV-13"});
+}
+
 }  // namespace
 }  // namespace logquake::scenario
