@@ -10,6 +10,7 @@
 #include "models/zookeeper/ensemble_facts.h"
 #include "models/zookeeper/facts.h"
 #include "models/zookeeper/storage/transaction_log.h"
+#include "models/zookeeper/wire/jute.h"
 #include "scenarios/zookeeper/checkers/checkers.h"
 #include "sim/base/format.h"
 #include "sim/disk/disk.h"
@@ -21,20 +22,26 @@ namespace {
 
 using zookeeper::Zxid;
 
-class DurableSteps : public Checker {
+class DurableSteps : public SelectiveChecker {
  public:
   explicit DurableSteps(const zookeeper::ServerSettings& settings)
       : folder_(settings.data_dir), snapshots_to_keep_(settings.snapshots_to_keep) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<zookeeper::LogSynced, zookeeper::EpochPromised, zookeeper::EpochAdopted,
+                       zookeeper::SnapshotTaken, zookeeper::HistoryTruncated,
+                       zookeeper::HistoryReplaced, zookeeper::ServerRecovered, sim::NodeStarted,
+                       sim::FaultStruck>();
     if (const auto* synced = event.as<zookeeper::LogSynced>()) {
       check_log({}, synced->zxid, event, findings);
+      check_last_record(synced->zxid, event, findings);
     } else if (const auto* promised = event.as<zookeeper::EpochPromised>()) {
       check_epoch("acceptedEpoch", promised->epoch, event, findings);
     } else if (const auto* adopted = event.as<zookeeper::EpochAdopted>()) {
       check_epoch("currentEpoch", adopted->epoch, event, findings);
     } else if (const auto* snapshot = event.as<zookeeper::SnapshotTaken>()) {
       check_snapshot(snapshot->zxid, event, findings);
+      check_size(*snapshot, event, findings);
     } else if (const auto* cut = event.as<zookeeper::HistoryTruncated>()) {
       check_nothing_above(cut->to, event, findings);
     } else if (event.as<zookeeper::HistoryReplaced>() != nullptr) {
@@ -42,6 +49,7 @@ class DurableSteps : public Checker {
     } else if (const auto* recovered = event.as<zookeeper::ServerRecovered>()) {
       servers_.erase(event.node);
       check_log(recovered->snapshot, recovered->zxid, event, findings);
+      if (recovered->dropped_bytes > 0) check_tail_is_cut(event, findings);
     } else if (event.as<sim::NodeStarted>() != nullptr) {
       servers_.erase(event.node);
     } else if (const auto* struck = event.as<sim::FaultStruck>()) {
@@ -58,6 +66,8 @@ class DurableSteps : public Checker {
   struct Server {
     std::string log{};  // the file that it appends to
     std::int64_t log_size = 0;
+    std::int64_t checked_size = 0;  // of `log`
+
     std::vector<std::string> needed{};  // what the purge after its last snapshot had to keep
     bool is_replacing = false;          // its history, by SNAP
   };
@@ -91,6 +101,7 @@ class DurableSteps : public Checker {
       if (logs.empty()) return;
       file = logs.rbegin()->second;
       server.log = file->path;
+      server.checked_size = 0;
     }
     server.log_size = file->size;
     if (file->synced == file->size) return;
@@ -103,6 +114,62 @@ class DurableSteps : public Checker {
                            file->path),
                     findings);
     }
+  }
+
+  // Z-ST-1, Z-BC-2: a failed or skipped append leaves a file that is synced but lacks the record.
+  void check_last_record(Zxid synced, const sim::TraceEvent& event, Findings& findings) {
+    constexpr std::int64_t file_header = 16;
+    auto& server = servers_[event.node];
+    const auto from = std::max(file_header, std::exchange(server.checked_size, server.log_size));
+    const auto bytes = event.machine->disk().peek(
+        server.log, from, std::max<std::int64_t>(0, server.log_size - from));
+    if (last_zxid_in(bytes) != synced && !has_corruption_)
+      fail(event,
+           format("treats zxid {} as durable, but its log does not end with it", hex_of(synced)),
+           findings);
+  }
+
+  // Reads only the records' headers, which is much cheaper than parse_log().
+  static std::optional<Zxid> last_zxid_in(ByteView records) {
+    constexpr std::size_t framing = 13;  // checksum, length and end mark
+    Zxid zxid;
+    while (!records.empty()) {
+      zookeeper::JuteReader reader(records);
+      std::int64_t checksum = 0;
+      std::int32_t length = 0;
+      std::int64_t session = 0;
+      std::int32_t cxid = 0;
+      reader.get(checksum);
+      reader.get(length);
+      reader.get(session);
+      reader.get(cxid);
+      reader.get(zxid);
+      const auto size = static_cast<std::size_t>(length) + framing;
+      if (reader.failed() || length <= 0 || size > records.size()) return std::nullopt;
+      records = records.subspan(size);
+    }
+    return zxid;
+  }
+
+  void check_size(const zookeeper::SnapshotTaken& taken, const sim::TraceEvent& event,
+                  Findings& findings) const {
+    const auto file =
+        event.machine->disk().inspect(zookeeper::storage_path(folder_, "snapshot", taken.zxid));
+    if (file && file->size != taken.bytes)
+      fail(event,
+           format("treats {} as whole, but it has {} bytes instead of {}", file->path, file->size,
+                  taken.bytes),
+           findings);
+  }
+
+  // Z-ST-2.
+  void check_tail_is_cut(const sim::TraceEvent& event, Findings& findings) const {
+    const auto& disk = event.machine->disk();
+    const auto logs = files(disk, "log");
+    if (logs.empty() || has_corruption_) return;
+    const auto& file = logs.rbegin()->second;
+    if (zookeeper::parse_log(disk.peek(file.path, 0, file.size)).valid_bytes < file.size)
+      fail(event, format("has recovered, but left a torn record in {}", file.path), findings);
   }
 
   bool check_file(const std::string& path, const sim::TraceEvent& event, Findings& findings) {
