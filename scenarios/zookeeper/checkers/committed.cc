@@ -29,12 +29,17 @@ using zookeeper::counter_of;
 using zookeeper::epoch_of;
 using zookeeper::Zxid;
 
-class Committed : public Checker {
+class Committed : public SelectiveChecker {
  public:
   Committed(Ensemble ensemble, bool force_sync)
       : ensemble_(std::move(ensemble)), force_sync_(force_sync) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<
+        sim::NodeLostDisk, zookeeper::TransactionCommitted, zookeeper::WriteAcknowledged,
+        zookeeper::TransactionDelivered, zookeeper::WriteReplied, zookeeper::LeaderEstablished,
+        zookeeper::LearnerSynchronized, zookeeper::NewLeaderAcked, zookeeper::ServerRecovered,
+        zookeeper::HistoryTruncated, zookeeper::SnapshotTaken>();
     horizon_.on_fact(event);
     if (horizon_->has_moved()) earlier_ += erase_below(horizon_->zxid(), committed_);
     forgotten_.on_fact(event);
@@ -194,7 +199,7 @@ class Committed : public Checker {
     }
     if (!lost_disks_.empty()) note_broken_promises(zxid, holders);
     auto& last = counted_[epoch_of(zxid)];
-    if (counter_of(zxid) != last + 1) {
+    if (counter_of(zxid) != last + 1) {  // Z-BC-3
       findings.violation("Z-INV-11",
                          format("{} commits zxid {} although the last commit of its epoch was {}",
                                 event.node_name, hex_of(zxid), last));

@@ -18,9 +18,11 @@ using zookeeper::counter_of;
 using zookeeper::epoch_of;
 using zookeeper::Zxid;
 
-class Delivery : public Checker {
+class Delivery : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<zookeeper::TransactionProposed, zookeeper::LeaderEstablished,
+                       zookeeper::ServingStarted, zookeeper::TransactionDelivered>();
     horizon_.on_fact(event);
     if (horizon_->has_moved()) forget_below(horizon_->zxid());
     logs_.on_fact(event);

@@ -19,12 +19,16 @@
 namespace logquake::scenario {
 namespace {
 
-class Epochs : public Checker {
+class Epochs : public SelectiveChecker {
  public:
   Epochs(bool force_sync, Ensemble ensemble)
       : force_sync_(force_sync), ensemble_(std::move(ensemble)) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<zookeeper::EpochPromised, zookeeper::EpochAdopted, zookeeper::EpochsRead,
+                       zookeeper::EpochAcknowledged, zookeeper::NewLeaderAcked,
+                       zookeeper::LeaderEstablished, zookeeper::ProposalAcked,
+                       zookeeper::ElectionStarted, sim::NodeLostDisk>();
     logs_.on_fact(event);
     if (const auto* promised = event.as<zookeeper::EpochPromised>()) {
       auto& member = members_[std::string(event.node_name)];

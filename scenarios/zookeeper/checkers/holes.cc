@@ -18,9 +18,11 @@ using zookeeper::counter_of;
 using zookeeper::epoch_of;
 using zookeeper::Zxid;
 
-class Holes : public Checker {
+class Holes : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<zookeeper::LeaderEstablished, zookeeper::TransactionProposed,
+                       zookeeper::TransactionAppended>();
     horizon_.on_fact(event);
     if (horizon_->has_moved()) erase_below(horizon_->zxid(), proposals_);
     if (const auto* established = event.as<zookeeper::LeaderEstablished>()) {

@@ -20,9 +20,12 @@ namespace {
 
 using zookeeper::Zxid;
 
-class Leadership : public Checker {
+class Leadership : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<zookeeper::LeaderEstablished, zookeeper::EpochPromised, sim::NodeLostDisk,
+                       zookeeper::TransactionProposed, zookeeper::TransactionAppended,
+                       zookeeper::TransactionDelivered, zookeeper::ServerStarted>();
     horizon_.on_fact(event);
     if (horizon_->has_moved()) earlier_ += erase_below(horizon_->zxid(), contents_);
     if (const auto* established = event.as<zookeeper::LeaderEstablished>()) {

@@ -11,9 +11,11 @@
 namespace logquake::scenario {
 namespace {
 
-class Protocol : public Checker {
+class Protocol : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<zookeeper::LearnerSynchronized, sim::NodeLostDisk,
+                       zookeeper::ProtocolViolated>();
     if (event.as<zookeeper::LearnerSynchronized>() != nullptr) {
       ++synchronized_;
     } else if (event.as<sim::NodeLostDisk>() != nullptr) {

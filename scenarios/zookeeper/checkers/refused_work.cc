@@ -18,9 +18,12 @@ using zookeeper::ErrorCode;
 using zookeeper::OpCode;
 using zookeeper::Zxid;
 
-class RefusedWork : public Checker {
+class RefusedWork : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<zookeeper::WriteRefused, zookeeper::ZnodeCreated, zookeeper::ZnodeChanged,
+                       zookeeper::ZnodeDeleted, zookeeper::SessionCreated, zookeeper::ReplyReceived,
+                       zookeeper::ServerStarted>();
     horizon_.on_fact(event);
     if (horizon_->has_moved()) {
       earlier_ += erase_below(horizon_->zxid(), refused_);

@@ -23,9 +23,10 @@ std::optional<std::int64_t> number_of(std::string_view path) {
   return number;
 }
 
-class SequenceNumbers : public Checker {
+class SequenceNumbers : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<zookeeper::ZnodeCreated, zookeeper::ZnodeDeleted>();
     // A parent may have been deleted and created again where nobody told.
     if (told_.is_gap(event)) last_.clear();
     if (const auto* created = event.as<zookeeper::ZnodeCreated>()) {

@@ -22,9 +22,12 @@ using zookeeper::OpCode;
 using zookeeper::SessionId;
 using zookeeper::Zxid;
 
-class SessionOrder : public Checker {
+class SessionOrder : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<zookeeper::RequestSent, zookeeper::RequestLost, zookeeper::ReplyReceived,
+                       zookeeper::WriteRefused, zookeeper::WriteReplied,
+                       zookeeper::ReplyOutOfOrder>();
     horizon_.on_fact(event);
     if (horizon_->has_moved()) {
       for (const auto id : horizon_->ended()) earlier_ += sessions_.erase(id);

@@ -16,9 +16,12 @@ namespace {
 using zookeeper::SessionId;
 using zookeeper::Zxid;
 
-class Sessions : public Checker {
+class Sessions : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<zookeeper::SessionCreated, zookeeper::SessionExpired,
+                       zookeeper::SessionClosed, zookeeper::ZnodeCreated, zookeeper::ZnodeChanged,
+                       zookeeper::ZnodeDeleted>();
     horizon_.on_fact(event);
     if (horizon_->has_moved()) {
       for (const auto id : horizon_->ended()) earlier_ += sessions_.erase(id);

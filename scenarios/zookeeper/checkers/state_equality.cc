@@ -17,9 +17,13 @@ namespace {
 using zookeeper::counter_of;
 using zookeeper::Zxid;
 
-class StateEquality : public Checker {
+class StateEquality : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<zookeeper::TransactionDelivered, zookeeper::SnapshotTaken,
+                       zookeeper::ServingStarted, zookeeper::HistoryReplaced,
+                       zookeeper::ServerRecovered, zookeeper::HistoryReplayed,
+                       zookeeper::ServerStarted>();
     horizon_.on_fact(event);
     if (horizon_->has_moved()) erase_below(horizon_->zxid(), states_);
     if (const auto* delivered = event.as<zookeeper::TransactionDelivered>()) {

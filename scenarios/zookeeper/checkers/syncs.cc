@@ -19,9 +19,12 @@ using zookeeper::OpCode;
 using zookeeper::SessionId;
 using zookeeper::Zxid;
 
-class Syncs : public Checker {
+class Syncs : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<zookeeper::WriteAcknowledged, zookeeper::TransactionCommitted,
+                       zookeeper::LeaderEstablished, zookeeper::RequestSent, zookeeper::RequestLost,
+                       zookeeper::ReplyReceived>();
     if (const auto* acknowledged = event.as<zookeeper::WriteAcknowledged>()) {
       commit(acknowledged->zxid, event.id);
     } else if (const auto* committed = event.as<zookeeper::TransactionCommitted>()) {
@@ -57,7 +60,7 @@ class Syncs : public Checker {
     if (reply.error != ErrorCode::ok) return;
     ++syncs_;
     if (reply.zxid >= due.zxid) return;
-    if (epoch_of(reply.zxid) < newest_epoch_) {
+    if (epoch_of(reply.zxid) < newest_epoch_) {  // Z-SN-3
       findings.breach(
           {"Z-INV-20", Harm::stale_reads, "a deposed leader answered a sync", {}, 1, {due.fact}},
           {&excuses::deposed_sync});

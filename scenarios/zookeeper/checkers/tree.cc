@@ -13,11 +13,13 @@ namespace {
 
 using zookeeper::SessionId;
 
-class Tree : public Checker {
+class Tree : public SelectiveChecker {
  public:
   Tree() { clear(true); }
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<zookeeper::ZnodeCreated, zookeeper::ZnodeChanged, zookeeper::ZnodeDeleted,
+                       zookeeper::ReplyReceived>();
     if (told_.is_gap(event)) clear(false);
     if (const auto* created = event.as<zookeeper::ZnodeCreated>()) {
       if (told_.is_news(event.node_name, created->zxid)) create(*created, event, findings);

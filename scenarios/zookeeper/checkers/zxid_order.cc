@@ -15,9 +15,13 @@ namespace {
 using zookeeper::counter_of;
 using zookeeper::Zxid;
 
-class ZxidOrder : public Checker {
+class ZxidOrder : public SelectiveChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<zookeeper::TransactionAppended, zookeeper::ServingStarted,
+                       zookeeper::ServerStarted, zookeeper::TransactionDelivered, sim::NodeLostDisk,
+                       zookeeper::HistoryTruncated, zookeeper::HistoryReplaced,
+                       zookeeper::ServerRecovered>();
     if (const auto* appended = event.as<zookeeper::TransactionAppended>()) {
       judge_append(appended->zxid, event, findings);
     } else if (const auto* serving = event.as<zookeeper::ServingStarted>()) {

@@ -17,6 +17,8 @@ namespace logquake::scenario {
 /// the horizon back, for it will tell of all that it missed.
 class Horizon {
  public:
+  static constexpr bool is_selective = true;
+
   /// Chosen: more than most runs have in all, and some megabytes.
   static constexpr std::int64_t stride = 4096;
 

@@ -11,13 +11,14 @@
 namespace logquake::scenario {
 namespace {
 
-class UntilHistoryIsLost : public Checker {
+class UntilHistoryIsLost : public SelectiveChecker {
  public:
   UntilHistoryIsLost(std::unique_ptr<Checker> checker, bool judges_the_loss)
       : checker_(std::move(checker)), judges_the_loss_(judges_the_loss) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (is_lost_) return;
+    event.was_read |= reads_everything_;
     history_.on_fact(event);
     is_lost_ = history_->is_lost();
     if (is_lost_) lost_at_ = event.at;
@@ -33,6 +34,7 @@ class UntilHistoryIsLost : public Checker {
 
  private:
   std::unique_ptr<Checker> checker_;
+  bool reads_everything_ = dynamic_cast<SelectiveChecker*>(checker_.get()) == nullptr;
   bool judges_the_loss_;
   sim::SharedView<LostHistory> history_;
   bool is_lost_ = false;

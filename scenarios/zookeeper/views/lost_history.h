@@ -18,6 +18,8 @@ namespace logquake::scenario {
 /// where a standalone server begins again below the horizon.
 class LostHistory {
  public:
+  static constexpr bool is_selective = true;
+
   /// Whether the fact says that this has happened, now or before.
   bool on_fact(const sim::TraceEvent& event);
   bool is_lost() const { return is_lost_; }

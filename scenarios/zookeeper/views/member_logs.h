@@ -38,6 +38,8 @@ class MemberLog {
 
 class MemberLogs {
  public:
+  static constexpr bool is_selective = true;
+
   void on_fact(const sim::TraceEvent& event);
   /// Empty for a node that has told nothing.
   const MemberLog& of(std::string_view node) const;
