@@ -21,6 +21,14 @@ add_library(logquake_zookeeper_scenarios
   checkers/session_order.cc
   checkers/sessions.cc
   checkers/state_equality.cc
+  checkers/steps/election_steps.cc
+  checkers/steps/leader_steps.cc
+  checkers/steps/learner_steps.cc
+  checkers/steps/reference_reader.cc
+  checkers/steps/reference_tree.cc
+  checkers/steps/request_steps.cc
+  checkers/steps/sequencer_rules.cc
+  checkers/steps/server_steps.cc
   checkers/syncs.cc
   checkers/tree.cc
   checkers/watches.cc
@@ -33,6 +41,7 @@ add_library(logquake_zookeeper_scenarios
   fact_kinds.cc
   workloads/client_program.cc
   workloads/narrow_workloads.cc
+  workloads/protocol_workload.cc
   workloads/recipe_workloads.cc
   workloads/visits_workload.cc
   workloads/znodes_workload.cc
@@ -69,6 +78,7 @@ logquake_test(zookeeper_scenarios
     checkers/session_order_test.cc
     checkers/sessions_test.cc
     checkers/state_equality_test.cc
+    checkers/steps/server_steps_test.cc
     checkers/syncs_test.cc
     checkers/tree_test.cc
     checkers/watches_test.cc

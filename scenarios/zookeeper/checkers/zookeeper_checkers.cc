@@ -7,6 +7,7 @@
 #include "scenarios/zookeeper/checkers/asked_for.h"
 #include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/checkers/forgotten_history.h"
+#include "scenarios/zookeeper/checkers/steps/server_steps.h"
 #include "scenarios/zookeeper/views/lost_history.h"
 
 namespace logquake::scenario {
@@ -18,6 +19,8 @@ struct CheckerRow {
   CheckerFactory (*make)(const ZookeeperPlan&);
   /// Whether it knows by itself if lost disks explain that a history is lost.
   bool judges_the_loss = false;
+  /// A StepChecker, which gets no steps through a wrapper.
+  bool reads_steps = false;
 };
 
 template <CheckerFactory (*factory)()>
@@ -90,9 +93,24 @@ constexpr auto checker_table = std::to_array<CheckerRow>({
     {"zookeeper-recipes",
      "Z-RC-2 to 7: the guarantees of locks, elections, barriers and counters hold",
      plain<zookeeper_recipes>},
+    {"zookeeper-election-steps",
+     "Z-EL-4 to 9: each vote and decision follows from the notifications received",
+     zookeeper_steps::election_steps, false, true},
+    {"zookeeper-leader-steps",
+     "Z-DI-4 to 8, Z-SY-2 to 7, Z-TM-2 to 4: each step of a leader follows from its learners' "
+     "packets",
+     zookeeper_steps::leader_steps, false, true},
+    {"zookeeper-learner-steps",
+     "Z-DI-5, Z-SY-6, 15, Z-BC-2 to 4: each step of a learner follows from its leader's packets",
+     zookeeper_steps::learner_steps, false, true},
+    {"zookeeper-request-steps",
+     "Z-DM-21, Z-WT-2, Z-SE-7: replies, znodes, watch events and expiries match a reference "
+     "implementation",
+     zookeeper_steps::request_steps, false, true},
 });
 
 CheckerFactory made(const CheckerRow& row, const ZookeeperPlan& plan) {
+  if (row.reads_steps) return row.make(plan);
   return until_history_is_lost(row.make(plan), row.judges_the_loss);
 }
 
@@ -114,7 +132,7 @@ std::vector<CheckerFactory> standing_checkers(const ZookeeperPlan& plan) {
 
 std::optional<CheckerFactory> asked_checker(const ZookeeperPlan& plan, std::string_view name) {
   for (const auto& row : checker_table) {
-    if (row.name == name) return asked_for(made(row, plan));
+    if (row.name == name) return row.reads_steps ? row.make(plan) : asked_for(made(row, plan));
   }
   return std::nullopt;
 }

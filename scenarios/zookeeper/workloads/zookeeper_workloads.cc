@@ -5,6 +5,7 @@
 #include <string>
 
 #include "scenarios/zookeeper/workloads/narrow_workloads.h"
+#include "scenarios/zookeeper/workloads/protocol_workload.h"
 #include "scenarios/zookeeper/workloads/visits_workload.h"
 #include "scenarios/zookeeper/workloads/znodes_workload.h"
 
@@ -59,6 +60,10 @@ constexpr auto workload_table = std::to_array<ClientsType>({
      Key::keys, step_over_keys<visits_step>, true},
     {"membership", "`clients` are members of a group and list it", Key::none,
      plain_step<membership_step>},
+    {"protocol",
+     "`clients` send every kind of request, valid or not, about `keys` znodes, and move their "
+     "sessions between servers",
+     Key::keys, [](const ClientsPlan& plan, const Resource&) { return protocol_step(plan); }, true},
 });
 
 }  // namespace
