@@ -116,6 +116,10 @@ void PartitionRecords::acknowledge_predecessors(RecordNumber number, std::int16_
     if (record.producer != producer || record.is_acknowledged || latest_at(record.offset) != first)
       continue;
     if (record.offset >= (*this)[number].offset) continue;  // of a former leader, and truncated
+    // A deposed leader may append after its successor has filled that offset.
+    if (find(record.offset, [&](auto each) { return (*this)[each].epoch > record.epoch; }) !=
+        no_record)
+      continue;
     ++acknowledged;
     mark_acknowledged(record, acks);
   }

@@ -8,10 +8,11 @@ namespace logquake::scenario::ledger {
 namespace {
 
 /// Three batches of one record each, of which only the last is answered.
-std::int64_t acknowledged_by_the_last_answer_to(kafka::ProducerId producer,
-                                                const std::vector<std::int32_t>& offsets = {0, 1,
-                                                                                            2}) {
+std::int64_t acknowledged_by_the_last_answer_to(
+    kafka::ProducerId producer, const std::vector<std::int32_t>& offsets = {0, 1, 2},
+    const std::vector<std::int32_t>& epochs = {0, 0, 0}) {
   PartitionRecords records(0, "orders-0");
+  auto epoch = epochs.begin();
   for (const auto offset : offsets) {
     kafka::wire::RecordBatch batch;
     batch.header.producer_id = producer;
@@ -20,6 +21,7 @@ std::int64_t acknowledged_by_the_last_answer_to(kafka::ProducerId producer,
     const auto bytes = kafka::wire::encode(batch).value();
     kafka::BatchAppended appended;
     appended.base_offset = kafka::Offset(offset);
+    appended.epoch = kafka::LeaderEpoch(*epoch++);
     appended.producer_id = producer;
     appended.producer_epoch = kafka::ProducerEpoch(0);
     appended.base_sequence = offset;
@@ -37,6 +39,11 @@ TEST(PartitionRecords, TakeAnAnswerToAnIdempotentProducerForItsEarlierBatchesToo
 
 TEST(PartitionRecords, DoNotAcknowledgeTheTruncatedTailOfAFormerLeader) {
   EXPECT_EQ(acknowledged_by_the_last_answer_to(kafka::ProducerId(7), {0, 1, 0}), 1);
+}
+
+TEST(PartitionRecords, DoNotAcknowledgeWhatADeposedLeaderAppendsLate) {
+  EXPECT_EQ(acknowledged_by_the_last_answer_to(kafka::ProducerId(7), {0, 0, 1}, {1, 0, 1}), 1);
+  EXPECT_EQ(acknowledged_by_the_last_answer_to(kafka::ProducerId(7), {0, 0, 1}, {0, 1, 1}), 2);
 }
 
 }  // namespace
