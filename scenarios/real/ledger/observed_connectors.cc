@@ -34,6 +34,18 @@ std::set<ledger::RecordNumber> distinct_sends(const ledger::RecordFates& fates) 
   return sends;
 }
 
+/// The first write to the source's signal table after that commit.
+std::optional<sim::EventId> first_signal_to(const ledger::Connector& source, std::int64_t after) {
+  std::optional<sim::EventId> first;
+  if (!source.cdc) return first;
+  for (const auto& [key, row] : source.server->history(source.cdc->signal_table).keys) {
+    for (const auto& change : row.changes) {
+      if (change.commit > after) first = std::min(first.value_or(change.fact), change.fact);
+    }
+  }
+  return first;
+}
+
 }  // namespace
 
 ObservedConnectors::ObservedConnectors(sim::Simulation& simulation, const KafkaPlan& plan,
@@ -100,6 +112,7 @@ void ObservedConnectors::read_table(ledger::Connector& source, const std::string
                                     const std::vector<ledger::RecordFates>& fates) {
   const auto topic = source.placed.routed(ledger::first_topic_of(source, table));
   SourceRecords rows(source, table, positions_[source.server->name()], simulation_);
+  const auto signal = first_signal_to(source, before_load_[source.server->name()]);
   for (const auto& each : fates) {
     const auto& records = each.records();
     if (records.topic != topic) continue;
@@ -109,6 +122,11 @@ void ObservedConnectors::read_table(ledger::Connector& source, const std::string
       const auto row = rows.row_of(contents.of(record), record.fact);
       if (!row) continue;
       auto& read = reads_.emplace_back(row->read);
+      // The records of a blocking snapshot look like those of a restart without an offset. But a
+      // requested snapshot runs beside the stream, and explains no change that the stream lacks.
+      if (!read.is_streamed && signal && *signal < read.fact &&
+          source.cdc->snapshot_mode != "always")
+        read.is_streamed = read.is_in_incremental_snapshot = true;
       read.partition = &records;
       read.record = number;
       read.acknowledged = record.at;
