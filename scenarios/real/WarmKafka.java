@@ -1,5 +1,7 @@
 // Starts a Kafka server in a JVM that has run Kafka before; see harness/programs/warm_start.h.
 // `logquake setup` compiles it against the installed release.
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +23,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.apache.kafka.common.utils.Exit;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.server.metrics.KafkaYammerMetrics;
@@ -79,22 +80,34 @@ public final class WarmKafka {
     kafka.Kafka.main(new String[] {config.toString()});
   }
 
-  private static void format(Path config, String features) {
+  private static void format(Path config, String features) throws ReflectiveOperationException {
     var out = System.out;
     System.setOut(new java.io.PrintStream(java.io.OutputStream.nullOutputStream()));
     // Scala's wrapper of Exit throws an AssertionError if this returns.
-    Exit.setExitProcedure((code, message) -> {
-      if (code != 0) throw new IllegalStateException("cannot format the log directories: " + message);
-      throw new Formatted();
-    });
+    InvocationHandler onExit = (proxy, method, codeAndMessage) -> {
+      if (codeAndMessage[0].equals(0)) throw new Formatted();
+      throw new IllegalStateException("cannot format the log directories: " + codeAndMessage[1]);
+    };
+    Class<?> exit = exitClass();
+    Class<?> procedure = Class.forName(exit.getName() + "$Procedure");
+    exit.getMethod("setExitProcedure", procedure)
+        .invoke(null, Proxy.newProxyInstance(exit.getClassLoader(), new Class<?>[] {procedure}, onExit));
     try {
       kafka.tools.StorageTool.main(
           ("format --cluster-id bG9ncXVha2UtY2x1c3RlcQ --config " + config + " " + features).split(" "));
     } catch (Formatted expected) {
       // The tool ends by exiting.
     } finally {
-      Exit.resetExitProcedure();
+      exit.getMethod("resetExitProcedure").invoke(null);
       System.setOut(out);
+    }
+  }
+
+  private static Class<?> exitClass() throws ClassNotFoundException {
+    try {
+      return Class.forName("org.apache.kafka.common.utils.internals.Exit");
+    } catch (ClassNotFoundException beforeKafka44) {
+      return Class.forName("org.apache.kafka.common.utils.Exit");
     }
   }
 
