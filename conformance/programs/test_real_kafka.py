@@ -74,8 +74,27 @@ def test_a_scenario_gets_only_the_release_that_it_names(cli: Cli, installed: pat
     assert "dots and hyphens" in run_on_installed(cli, "--set", "cluster.release=a/../b", code=4).stderr
     (installed.rename(installed.with_name("kafka-3.9.1")) / "versions.properties").write_text("kafka=3.9.1\n")
     assert 'version = "3.7"' in run_on_installed(cli, "--set", "cluster.release=3.9.1", code=4).stderr
+    run_on_installed(cli, "--set", "cluster.release=3.9.1", "--set", "cluster.version=3.7", "--set", "cluster.quorum=kraft")
     assert "from 3.7 on" in cli("setup", "--kafka-version", "3.6.2", code=4).stderr
     assert "from 2.7 on" in cli("setup", "--debezium-version", "2.7", code=4).stderr
+
+
+def test_client_api_is_refused_on_real_brokers(cli: Cli) -> None:
+    refused = cli("check", ROOT / "examples/clients/producer.toml", "--set", "cluster.runtime=real", code=4)
+    assert "client-api needs modelled brokers" in refused.stderr
+
+
+@pytest.mark.parametrize(("stated", "chosen"), [("3.7", "3.7.0"), ('"3.7"', "3.7.0"), ("3.6", "3.6.1"), ("3.3", "3.6.1")])
+def test_the_workers_debezium_chooses_a_release(cli: Cli, installed: pathlib.Path, stated: str, chosen: str) -> None:
+    (installed / "versions.properties").write_text("kafka=4.3.1\nconnectors=Debezium 3.6.1\n")
+    added = installed.with_name("debezium-3.7.0")
+    added.mkdir()
+    (added / "versions.properties").write_text("kafka=\nconnectors=Debezium 3.7.0\n")
+
+    run = run_on_installed(cli, "--set", "connect.runtime=real", "--set", f"connect.debezium={stated}")
+
+    assert json.loads(run.stdout)["environment"]["connectors"] == f"Debezium {chosen}"
+    assert ("the real workers run Debezium 3.6.1" in run.stderr) == (stated == "3.3")
 
 
 @pytest.mark.usefixtures("installed")

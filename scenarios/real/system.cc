@@ -95,7 +95,8 @@ class RealKafka : public RealCode {
     const auto installed = real::InstalledCode::find(real::Releases::of(document));
     const auto* cluster = document.find("cluster");
     const auto* version = cluster == nullptr ? nullptr : cluster->find("version");
-    if (installed.kafka.starts_with("3.") && version != nullptr && version->text() != "3.7")
+    if (installed.kafka.starts_with("3.") && version != nullptr &&
+        !version->text().starts_with("3.7"))
       return format(
           "Kafka {} lacks the features of cluster.version {}: expected version = \"3.7\" and "
           "quorum = \"kraft\", which later releases run too",

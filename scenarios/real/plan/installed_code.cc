@@ -6,6 +6,7 @@
 #include <fstream>
 #include <utility>
 
+#include "scenarios/connect/plan/workers_debezium.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario::real {
@@ -54,8 +55,10 @@ Releases Releases::of(const Value& document) {
     return value == nullptr ? std::string() : value->text();
   };
   auto debezium = text_at("connect", "debezium_release");
-  if (const auto own = text_at("connect", "debezium"); debezium.empty() && !own.empty())
+  if (debezium.empty() && !text_at("connect", "debezium").empty()) {
+    const auto own = workers_debezium(document);
     debezium = added_debezium(own.substr(0, own.find(".Final")));
+  }
   return {text_at("cluster", "release"), debezium.substr(0, debezium.find(".Final"))};
 }
 

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "scenarios/connect/plan/workers_debezium.h"
 #include "scenarios/user_programs/plan/program_reader.h"
 #include "sim/base/format.h"
 
@@ -49,6 +50,27 @@ void notice_unused(TableReader& table, std::string_view key) {
         format("{}.{} has no effect without runtime = \"real\"", table.path(), key));
 }
 
+void notice_other_debezium(TableReader& table, const std::string& stated) {
+  const auto installed = InstalledCode::find({}).connectors;
+  const auto minor = stated.substr(0, stated.find('.', stated.find('.') + 1));
+  if (installed.empty() || installed.starts_with(format("Debezium {}.", minor))) return;
+  table.problems().notice(
+      table.place_of("debezium"),
+      format("the real workers run {}, not {}; `logquake setup --debezium-version` adds a release",
+             installed, stated));
+}
+
+// It follows each replica's log and the transaction markers, and would report all records as lost.
+void refuse_client_api(TableReader& root) {
+  for (const auto& table : one_or_many(root.table_value().find("expect"))) {
+    if (const auto* checker = table.find("checker");
+        checker != nullptr && checker->text() == "client-api")
+      root.problems().add(checker->place,
+                          "the checker client-api needs modelled brokers; on real ones, use "
+                          "`output` or `leads-to`");
+  }
+}
+
 }  // namespace
 
 RealPlan read_real_plan(TableReader& root, const KafkaPlan& plan) {
@@ -76,7 +98,11 @@ RealPlan read_real_plan(TableReader& root, const KafkaPlan& plan) {
     check_release(*table, "debezium_release");
     real.plugins = table->texts("plugins");
     if (!real.has_real_workers) notice_unused(*table, "plugins");
+    if (real.has_real_workers && real.plugins.empty() && real.releases.debezium.empty() &&
+        table->has("debezium"))
+      notice_other_debezium(*table, workers_debezium(root.table_value()));
   }
+  if (real.has_real_brokers) refuse_client_api(root);
   return real;
 }
 
