@@ -40,6 +40,15 @@ constexpr auto query_patches = std::to_array<QueryPatch>({
       FROM pg_logquake_index_columns i JOIN pg_class ct ON ct.oid = i.indrelid
       JOIN pg_namespace n ON n.oid = ct.relnamespace )"},
     {"_pg_expandarray(i.indkey) AS KEYS", ") result", "", " ORDER BY 3, 6, 5"},
+    // The same in pgjdbc 42.7.13, which Debezium 3.7 has.
+    {"_pg_expandarray(con.conkey) AS KEYS", "", "WHERE con.contype", R"(
+      SELECT current_database() AS "TABLE_CAT", n.nspname AS "TABLE_SCHEM",
+        ct.relname AS "TABLE_NAME", i.attname AS "COLUMN_NAME", i.ordinal AS "KEY_SEQ",
+        con.conname AS "PK_NAME"
+      FROM pg_constraint con JOIN pg_class ct ON ct.oid = con.conrelid
+      JOIN pg_logquake_index_columns i ON i.indrelid = ct.oid AND i.indisprimary
+      JOIN pg_namespace n ON n.oid = ct.relnamespace )"},
+    {"_pg_expandarray(con.conkey) AS KEYS", ") result", "", " ORDER BY 3, 6, 5"},
     // getIndexInfo. There are no statistics.
     {"_pg_expandarray(i.indkey)).n AS ORDINAL_POSITION", "", "WHERE true", R"(
       SELECT current_database() AS "TABLE_CAT", n.nspname AS "TABLE_SCHEM",
