@@ -28,6 +28,9 @@ std::string ServerStarted::sentence() const {
                 joined(databases));
 }
 std::string Recovered::sentence() const {
+  // The counts of a real server are not known.
+  if (replayed == 0 && bytes_cut == 0)
+    return format("the database recovered up to commit {}", last_commit);
   return format(
       "the database recovered up to commit {}: {} redo records replayed, {} bytes of a torn tail "
       "truncated",
