@@ -183,17 +183,21 @@ Outcome<std::vector<ConsumerRecord>> ConsumerCore::poll(Duration timeout) {
     return std::vector<ConsumerRecord>{};
   }
   const auto deadline = deadline_after(node_.now(), timeout);
+  const auto failed = [this](const Error& error) {
+    show_step(node_, client::PollFailed{{}, config_.client.client_id, error.code});
+    return error;
+  };
   // What a cooperative member keeps while it joins, it cannot commit.
   const bool can_commit = protocol_ == RebalanceProtocol::eager || !group_->is_joining();
   if (!mistakes_.commits_before_delivery && can_commit) commit_automatically();
   while (!is_closed_) {
     tell_commits();
     if (mode_ == Mode::subscribed) {
-      if (auto status = keep_group(); !status) return status.error();
+      if (auto status = keep_group(); !status) return failed(status.error());
     }
     if (auto error = positions_.take_error()) {
       wake();
-      return *error;
+      return failed(*error);
     }
     if (positions_.has_records()) break;
     if (std::exchange(has_news_, false)) wake();  // its partitions were given up meanwhile

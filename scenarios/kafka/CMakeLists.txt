@@ -12,6 +12,14 @@ logquake_library(kafka_system
     checkers/even_shares.cc
     checkers/follower_terms.cc
     checkers/group_offsets.cc
+    checkers/consumers_follow_responses.cc
+    checkers/expected_classic_group.cc
+    checkers/expected_consumer_group.cc
+    checkers/expected_offsets.cc
+    checkers/groups_follow_requests.cc
+    checkers/leaders_fence_producers.cc
+    checkers/producers_follow_responses.cc
+    checkers/transactions_follow_requests.cc
     checkers/groups_go_forward.cc
     checkers/history.cc
     checkers/leadership.cc
@@ -120,6 +128,7 @@ logquake_test(systems
     checkers/promises_when_made_test.cc
     checkers/replaced_members_test.cc
     checkers/replicas_agree_test.cc
+    checkers/request_checkers_test.cc
     checkers/sends_end_test.cc
     checkers/sequences_go_on_test.cc
     checkers/zookeeper_promises_test.cc

@@ -15,6 +15,7 @@
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/checkers/consumer_groups.h"
 #include "scenarios/kafka/checkers/kraft_metadata.h"
+#include "scenarios/kafka/checkers/request_checkers.h"
 #include "scenarios/kafka/checkers/transactions_are_atomic.h"
 #include "scenarios/kafka/plan/planned_brokers.h"
 
@@ -237,6 +238,39 @@ constexpr auto checker_rows = std::to_array<CheckerRow>({
      "K-INV-62, 64: only the current generation can commit, and offsets never expire early or "
      "during a rebalance",
      has_brokers, watch_group_offsets},
+    {"groups-follow-requests",
+     "K-GRP-18, 42, K-OFS-5, 6: a group's members, timeouts, records and offsets follow from its "
+     "requests and its log",
+     has_only_simulated_clients,
+     [](const KafkaPlan& plan) {
+       return groups_follow_requests(brokers_of(plan).offsets_topic_num_partitions);
+     }},
+    {"transactions-follow-requests",
+     "K-INV-58: each transaction state follows from a valid request or a timeout, and each "
+     "response from the state",
+     has_only_simulated_clients,
+     [](const KafkaPlan& plan) {
+       const bool are_alike = plan.cluster.own_broker_properties.empty();
+       return transactions_follow_requests(are_alike ? brokers_of(plan).transactions.id_expiration
+                                                     : Duration{});
+     }},
+    {"leaders-fence-producers",
+     "K-LOG-41, 46, 52, 54: a leader recognises retries, and refuses fenced or unverified "
+     "transactional writes",
+     has_only_simulated_clients,
+     [](const KafkaPlan& plan) {
+       if (!plan.cluster.own_broker_properties.empty()) return leaders_fence_producers(false, {});
+       const auto broker = brokers_of(plan);
+       return leaders_fence_producers(broker.transactions.verifies_partitions,
+                                      broker.producer_id_expiration);
+     }},
+    {"producers-follow-responses",
+     "K-PRD-21, 22, 25, K-TXN-3, 60: a producer sends each batch and transactional request only in "
+     "its turn",
+     has_only_simulated_clients, without_arguments<producers_follow_responses>},
+    {"consumers-follow-responses",
+     "K-CON-3, 6, 7, 8, K-INV-69: a consumer's partitions and positions follow from its responses",
+     has_only_simulated_clients, without_arguments<consumers_follow_responses>},
     {"commits-are-replicated",
      "K-OFS-5: an offset commit is in __consumer_offsets and replicated when it is acknowledged",
      has_brokers, without_arguments<commits_are_replicated>},

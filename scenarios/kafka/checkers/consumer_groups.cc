@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "harness/scenario/run_facts.h"
 #include "models/broker/consumer_group_facts.h"
 #include "models/broker/facts.h"
 #include "models/broker/request_faults.h"
@@ -76,6 +77,7 @@ class ConsumerGroupsReconcile : public Checker {
     kafka::BrokerId coordinator;  // the latest
     kafka::LeaderEpoch loaded_in{-1};
     std::string partition;
+    std::string served_by;  // its node, while it has the group loaded
     Instant changed_at{};
     std::int32_t shown_epoch = 0;  // the highest that a consumer has acted on
     std::map<std::string, std::set<std::string>> reading;  // by member, as its consumer sees it
@@ -117,9 +119,28 @@ class ConsumerGroupsReconcile : public Checker {
       if (ended->name() == kafka::offsets_topic) groups_.clear();
     } else if (const auto* struck = event.as<sim::FaultStruck>()) {
       if (struck->fault != "invoke") is_undisturbed_ = false;
-    } else if (event.as<sim::Buggified>() != nullptr || event.as<sim::NodeExited>() != nullptr ||
-               event.as<kafka::GroupsUnloaded>() != nullptr) {
+    } else if (event.as<sim::Buggified>() != nullptr) {
       is_undisturbed_ = false;
+    } else if (const auto* phase = event.as<PhaseBegan>();
+               phase != nullptr && phase->phase == "healing") {
+      is_undisturbed_ = true;
+      cluster_changed_at_ = event.at;
+    } else if (const auto* unloaded = event.as<kafka::GroupsUnloaded>()) {
+      stop_serving(std::string(event.node_name), unloaded->partition);
+    } else if (const auto* exited = event.as<sim::NodeExited>()) {
+      stop_serving(exited->node, {});
+    } else if (const auto* crashed = event.as<sim::NodeCrashed>()) {
+      stop_serving(crashed->node, {});
+    } else if (const auto* powerless = event.as<sim::NodeLostPower>()) {
+      stop_serving(powerless->node, {});
+    }
+  }
+
+  /// An empty partition means all.
+  void stop_serving(const std::string& node, const std::string& partition) {
+    for (auto& [name, group] : groups_) {
+      if (group.served_by == node && (partition.empty() || partition == group.partition))
+        group.served_by.clear();
     }
   }
 
@@ -163,6 +184,7 @@ class ConsumerGroupsReconcile : public Checker {
     if (fact.loaded_in < group.loaded_in) return;
     group.loaded_in = fact.loaded_in;
     group.coordinator = fact.coordinator;
+    group.served_by = event.node_name;
     group.changed_at = event.at;
     if (fact.assignment_epoch < group.shown_epoch)
       report("K-INV-99",
@@ -248,6 +270,7 @@ class ConsumerGroupsReconcile : public Checker {
     return {};
   }
 
+  // Source: K-GRP-52.
   void check_commit(const kafka::MemberCommitAdmitted& fact, Findings& findings) {
     if (current(fact.group) == nullptr || !groups_[fact.group].copies.contains(fact.coordinator))
       return;
@@ -339,14 +362,14 @@ class ConsumerGroupsReconcile : public Checker {
   }
 
   // Within one session every member sends a heartbeat or is removed, and either changes a group that has work left.
-  // After faults, the consumer lag at the end of the run shows whether it recovered.
   void check_progress(Instant now, Findings& findings) {
     constexpr Duration slack = 5s;  // chosen: the assignment interval, and metadata on its way
     next_look_ = now + 1s;
     for (const auto& [name, group] : groups_) {
       const auto* state = current(name);
-      if (state == nullptr || now - std::max(group.changed_at, cluster_changed_at_) <=
-                                  state->session_timeout_ms * 1ms + slack)
+      if (state == nullptr || group.served_by.empty() ||
+          now - std::max(group.changed_at, cluster_changed_at_) <=
+              state->session_timeout_ms * 1ms + slack)
         continue;
       if (const auto work = work_left(*state); !work.empty())
         findings.violation(

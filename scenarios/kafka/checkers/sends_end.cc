@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "harness/scenario/run_facts.h"
 #include "models/client/facts.h"
 #include "scenarios/common/named_machines.h"
 #include "scenarios/kafka/checkers/checkers.h"
@@ -28,7 +29,7 @@ class EverySendEnds : public SelectiveChecker {
 
   LOGQUAKE_HOT void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     event.subscribe_to<client::RecordSent, client::RecordAcknowledged, client::RecordFailed,
-                       client::ProducerStarted, sim::NodeExited, sim::FaultStruck>();
+                       client::ProducerStarted, sim::NodeExited, sim::FaultStruck, PhaseBegan>();
     if (const auto* sent = event.as<client::RecordSent>()) {
       if (!producers_.contains(sent->client) && !timeouts_.contains(sent->client)) return;
       auto& producer = producers_[sent->client];
@@ -45,6 +46,10 @@ class EverySendEnds : public SelectiveChecker {
       for (auto& [name, producer] : producers_) {
         if (producer.node == exited->node) producer.open.clear();
       }
+    } else if (const auto* phase = event.as<PhaseBegan>()) {
+      if (phase->phase != "healing") return;
+      // What they send after healing counts again.
+      for (const auto& name : std::exchange(excused_, {})) producers_[name].open.clear();
     } else if (const auto* struck = event.as<sim::FaultStruck>()) {
       if (!is_excuse(*struck)) return;
       for (const auto& [name, producer] : producers_) {

@@ -1,6 +1,7 @@
 #include <gtest/gtest.h>
 
 #include "harness/scenario/checker_testing.h"
+#include "harness/scenario/run_facts.h"
 #include "models/client/facts.h"
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/workloads/produce_workload.h"
@@ -40,6 +41,17 @@ client::RecordAcknowledged acknowledges(int send) {
 Witness& wait(Witness& witness, int milliseconds) {
   for (int i = 0; i < milliseconds; ++i) witness.state(sim::NodeResumed{"broker-9"});
   return witness;
+}
+
+TEST(SendsEnd, AStruckProducerIsCheckedAgainAfterHealing) {
+  sim::FaultStruck pause;
+  pause.fault = "pause";
+  pause.nodes = {"node-1"};
+  Witness witness(strict());
+  witness.state(sends(1)).state(pause).state(PhaseBegan{"healing"}).state(sends(2));
+
+  EXPECT_EQ(wait(witness, 2000).state(acknowledges(1)).broken(), Clauses{});
+  EXPECT_EQ(witness.state(acknowledges(2)).broken(), Clauses{"K-PRD-13"});
 }
 
 TEST(SendsEnd, WhoHearsInTimeIsContent) {

@@ -214,6 +214,7 @@ class TransactionsAreAtomic : public Checker {
                                             fact.partition, fact.base_sequence));
   }
 
+  // What K-API-1h has a consumer filter.
   void judge_read(const kafka::client::RecordDelivered& fact, Findings& findings) {
     ++reads_;
     const auto partition = to_string(fact.partition);
