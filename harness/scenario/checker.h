@@ -1,4 +1,4 @@
-// A checker holds promises against the facts, and against nothing else.
+// A checker tests invariants against trace events, messages, disks and tables.
 #pragma once
 
 #include <cstdint>
