@@ -106,7 +106,7 @@ TEST(RequestFaults, CauseDuplicatesOnlyWithoutIdempotence) {
     EXPECT_TRUE(Played(cluster("enable.idempotence=false") + fault).excuses("K-ANO-2")) << effect;
     EXPECT_EQ(Played(cluster() + fault + "[[expect]]\nforbid = 'duplicates'\n").trouble(), "");
     const Played buggy(cluster() + fault, {.defects = {"producer.renumber-after-lost-answer"}});
-    EXPECT_TRUE(buggy.broken().contains("K-INV-40")) << effect << ": " << buggy.trouble();
+    EXPECT_TRUE(buggy.broken().contains("K-PRD-25")) << effect << ": " << buggy.trouble();
   }
 }
 
