@@ -5,7 +5,6 @@
 #include "harness/scenario/checker_testing.h"
 #include "models/broker/facts.h"
 #include "models/broker/kraft/steps.h"
-#include "models/broker/log/checkpoints.h"
 #include "models/broker/replication/steps.h"
 #include "models/broker/zookeeper/zookeeper_schema.h"
 #include "models/kraft/facts.h"
@@ -36,12 +35,15 @@ Clauses broken_as_leader(const std::function<void(sim::Node&)>& steps,
   });
   bool is_done = false;
   simulation.add_node("broker-1", [&](sim::Node& node) {
-    const std::string path = "logs/orders-0/leader-epoch-checkpoint";
+    const auto write_epochs = [&node](std::string_view text) {
+      auto file = node.disk().open("logs/orders-0/leader-epoch-checkpoint", sim::Open::create);
+      return file && file->truncate(0) && file->write(0, view_of(text)) && file->sync();
+    };
     node.record(LogLoaded{one, "orders-0", {}, {}, {}, false, "logs/orders-0"});
     node.record(BecameFollower{"orders-0", one, two, {}, {}});
-    ASSERT_TRUE(write_atomically(node, path, "0\n1\n0 0\n"));
+    ASSERT_TRUE(write_epochs("0\n1\n0 0\n"));
     node.record(BatchAppended{"orders-0", one, false, {}, {}, Offset(4), 0, {}, {}});
-    ASSERT_TRUE(write_atomically(node, path, epoch_file));
+    ASSERT_TRUE(write_epochs(epoch_file));
     node.record(BecameLeader{"orders-0", one, LeaderEpoch(1), {one, two}, Offset(5), {}});
     steps(node);
     is_done = true;
