@@ -180,13 +180,17 @@ void Connectors::on_source_fact(const sim::TraceEvent& event) {
       signalled->signalled_commit = signalled->server->last_commit();
   } else if (const auto* taken = event.as<connect::SnapshotTaken>(); of(taken)) {
     auto& source = *of(taken);
-    if (source.transactions != nullptr && source.started_on != event.node)
+    if (source.server == nullptr) return;
+    const auto commit = source.server->commit_before({taken->file, taken->position}, taken->gtids);
+    // A cancelled task can complete its snapshot after its replacement has completed a newer one.
+    const bool is_overtaken = source.former_server == nullptr && !source.snapshots.empty() &&
+                              commit < source.snapshots.back();
+    if (source.transactions != nullptr && (source.started_on != event.node || is_overtaken))
       return;  // a fenced zombie
-               // After an aborted snapshot this is the first one, so no change falls between two.
+
+    // After an aborted snapshot this is the first one, so no change falls between two.
     if (source.transactions != nullptr && !source.has_committed) source.snapshots.clear();
-    if (source.server != nullptr)
-      source.snapshots.push_back(
-          source.server->commit_before({taken->file, taken->position}, taken->gtids));
+    source.snapshots.push_back(is_overtaken ? source.snapshots.back() : commit);
   } else if (const auto* began = event.as<connect::StreamingBegan>(); of(began)) {
     auto& source = *of(began);
     const bool is_placed = source.server != nullptr && !began->file.empty() && !source.has_moved();
