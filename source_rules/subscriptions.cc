@@ -37,6 +37,11 @@ TokenRange body_of(std::string_view name, TokenRange scope) {
   return {};
 }
 
+/// A message inside an event has `as<T>` too, and needs no subscription.
+bool is_message(std::string_view name) {
+  return name == "request" || name == "response" || name == "body";
+}
+
 /// The T of each `as<T>` in `body` and in the functions of `scope` that it calls.
 std::vector<Token> reads_of(TokenRange body, TokenRange scope) {
   std::vector<Token> reads;
@@ -45,7 +50,8 @@ std::vector<Token> reads_of(TokenRange body, TokenRange scope) {
     const auto next = bodies.back();
     bodies.pop_back();
     for (std::size_t at = 0; at + 2 < next.size(); ++at) {
-      if (next[at].text == "as" && next[at + 1].text == "<")
+      if (next[at].text == "as" && next[at + 1].text == "<" &&
+          !(at >= 2 && is_message(next[at - 2].text)))
         reads.push_back(enclosed(next, at + 1, ">").back());
       if (next[at + 1].text == "(" && called.insert(next[at].text).second)
         bodies.push_back(body_of(next[at].text, scope));

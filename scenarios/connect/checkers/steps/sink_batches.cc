@@ -24,6 +24,7 @@ class SinksPutWhatTheyPoll : public SelectiveChecker {
   explicit SinksPutWhatTheyPoll(Duration flush_interval) : flush_interval_(flush_interval) {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    event.subscribe_to<connect::SinkPutCompleted, connect::SinkOffsetsCommitted>();
     lives_.on_fact(event);
     check_zombie(event, findings);
     pass<kafka::client::RecordDelivered, kafka::client::PartitionsAssigned,
@@ -58,7 +59,7 @@ class SinksPutWhatTheyPoll : public SelectiveChecker {
     bool has_lost_letter = false;   // then it commits no more (C-ERR-5)
     bool has_put_as_zombie = false;
   };
-  using Life = TaskLives<Task>::Life;
+  using Life = ConnectTaskLives<Task>::Life;
 
   template <class Fact, class... Others>
   void pass(const sim::TraceEvent& event, Findings& findings) {
@@ -229,7 +230,7 @@ class SinksPutWhatTheyPoll : public SelectiveChecker {
 
   Duration flush_interval_;
   Instant now_{};  // by the worker's clock, which drives its timers and may drift
-  TaskLives<Task> lives_;
+  ConnectTaskLives<Task> lives_;
 };
 
 }  // namespace

@@ -26,7 +26,8 @@ class SourcesCommitInOrder : public SelectiveChecker {
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     event.subscribe_to<connect::RecordRead, connect::RecordProduced, connect::SourceRecordSkipped,
                        connect::SourceOffsetsCommitted, connect::OffsetCommitFailed,
-                       connect::TaskStopped, kafka::client::RecordAcknowledged, sim::NodePaused>();
+                       connect::TaskStopped, connect::TaskFailed, kafka::client::RecordAcknowledged,
+                       sim::NodePaused>();
     lives_.on_fact(event);
     if (const auto* read = event.as<connect::RecordRead>()) {
       check_read(*read, event, findings);
@@ -68,7 +69,7 @@ class SourcesCommitInOrder : public SelectiveChecker {
     bool has_failed_commit = false;
     bool was_slow = false;  // so that a stop may not have waited for an acknowledgement
   };
-  using Life = TaskLives<Task>::Life;
+  using Life = ConnectTaskLives<Task>::Life;
 
   void check_read(const connect::RecordRead& fact, const sim::TraceEvent& event,
                   Findings& findings) {
@@ -148,7 +149,7 @@ class SourcesCommitInOrder : public SelectiveChecker {
 
   connect::WorkerConfig settings_;
   bool is_standalone_;
-  TaskLives<Task> lives_;
+  ConnectTaskLives<Task> lives_;
   std::multiset<std::pair<std::int64_t, std::int64_t>> acknowledged_;  // digests of offset records
   sim::EventId last_freeze_;
 };

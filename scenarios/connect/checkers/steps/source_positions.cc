@@ -116,7 +116,7 @@ class SourceOffsetsAreExact : public SelectiveChecker {
     std::array<std::int64_t, 3> place{};
     std::optional<std::int64_t> transaction_records{};  // since a BEGIN record
   };
-  using Life = TaskLives<Task>::Life;
+  using Life = ConnectTaskLives<Task>::Life;
 
   static void report_offset(const char* clause, const connect::RecordRead& fact,
                             std::string_view why, Findings& findings) {
@@ -281,7 +281,7 @@ class SourceOffsetsAreExact : public SelectiveChecker {
     }
   }
 
-  TaskLives<Task> lives_;
+  ConnectTaskLives<Task> lives_;
   std::map<std::pair<std::string, std::string>, bool> needs_snapshot_;  // by worker and connector
   std::map<std::int64_t, std::string> stored_;                          // offsets, by digest
   std::map<std::string, std::int64_t> loaded_;  // the digest that each worker read last

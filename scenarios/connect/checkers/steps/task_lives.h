@@ -17,7 +17,7 @@
 namespace logquake::scenario {
 
 template <class State>
-class TaskLives {
+class ConnectTaskLives {
  public:
   struct Life {
     std::string node;
