@@ -25,6 +25,7 @@ bool is_clause(std::string_view text) {
   if (last == std::string_view::npos || last == 0) return false;
   const auto group = text.substr(0, last);
   auto number = text.substr(last + 1);
+  if (number.starts_with('P')) number.remove_prefix(1);  // K-API-P4
   if (!number.empty() && number.back() >= 'a' && number.back() <= 'z') number.remove_suffix(1);
   return !number.empty() && std::all_of(group.begin(), group.end(), [](char c) {
     return c == '-' || (c >= 'A' && c <= 'Z');

@@ -10,6 +10,7 @@ import tempfile
 import unittest
 from collections.abc import Callable, Iterator
 from pathlib import Path
+from typing import Any
 
 ROOT = Path(__file__).resolve().parents[2]
 MOST_SEEDS = 40
@@ -27,7 +28,7 @@ STATEMENTS = {"CreateTable": r"create table [\w. ]+\(", "CreateTableLike": r"cre
               "AlterDatabase": "alter database", "DropDatabase": "drop database", "Use": r"\buse "}
 
 
-def found_in(source: str, pattern: str) -> list:
+def found_in(source: str, pattern: str) -> list[Any]:
     found = re.findall(pattern, (ROOT / "models" / source).read_text())
     assert found, f"nothing in models/{source} matches {pattern}"
     return found
@@ -66,13 +67,13 @@ def cdc_operations() -> dict[str, str]:
 def run(swarm: str, *options: str) -> tuple[subprocess.CompletedProcess[str], str]:
     """Also returns a line for each operation and each kind of message."""
     with tempfile.TemporaryDirectory() as folder:
-        def lines(name: str) -> Iterator[dict]:
+        def lines(name: str) -> Iterator[dict[str, Any]]:
             path = Path(folder, "run", name)
             return map(json.loads, path.read_bytes().splitlines() if path.exists() else [])
 
         done = subprocess.run([os.environ["LOGQUAKE"], "run", ROOT / f"scenarios/library/{swarm}.toml",
                                "--no-experiments", "--page=small", f"--out={folder}/run", *options],
-                              capture_output=True, text=True)
+                              check=False, capture_output=True, text=True)
         seen = {f"message {message['name']}" for message in lines("messages.jsonl")}
         seen |= {event["sentence"] for event in lines("trace.jsonl")
                  if event["kind"] in ("workload.operation-ended", "operator.acted")}
@@ -84,7 +85,7 @@ def missing_in(seen: str, operations: dict[str, str]) -> dict[str, str]:
 
 
 class Swarms(unittest.TestCase):
-    exempt = {name for names in EXEMPTIONS.values() for name in names.split()}
+    exempt = frozenset(name for names in EXEMPTIONS.values() for name in names.split())
 
     def expect_all(self, swarm: str, supported: Callable[[], dict[str, str]]) -> None:
         missing = {name: pattern for name, pattern in supported().items() if name not in self.exempt}

@@ -107,7 +107,8 @@ Reply ReferenceReader::read(const Request& request, const Access& access) {
     default:
       break;
   }
-  return {.error = result.error, .result = std::move(result)};
+  const auto error = result.error;
+  return {.error = error, .result = std::move(result)};
 }
 
 // Z-WT-6, Z-WT-7, Z-WT-16.
