@@ -4,6 +4,7 @@
 
 #include "models/broker/metadata/control_plane.h"
 #include "models/broker/replication_facts.h"
+#include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 
 namespace logquake::kafka::kraft::checks {
