@@ -250,6 +250,21 @@ def test_the_server_may_come_from_an_image(run: Runs, tmp_path: Path, monkeypatc
     assert (commits(result)["total"], commits(result)["lost"]) == (66, 0)
 
 
+@pytest.mark.release
+def test_mariadb_may_come_from_an_image(run: Runs, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    tools = "mariadb mariadb-admin my_print_defaults resolveip cat grep head rm sed sleep sync mkdir chmod dirname"
+    programs = ["/usr/sbin/mariadbd", "/bin/sh", *(f"/usr/bin/{name}" for name in tools.split())]
+    shared = [path for folder in ("mysql", "mariadb") for path in Path("/usr/share", folder).rglob("*")]
+    entries = images.copies([*filter(Path.is_file, shared), "/usr/bin/mariadb-install-db"])
+    entries += {entry[0].name: entry for each in programs for entry in images.with_libraries(each)}.values()
+    layers = [images.tar(*entries)]
+    config = images.configuration(layers, Entrypoint=["docker-entrypoint.sh"], Volumes={"/var/lib/mysql": {}})
+    (tmp_path / "maria.tar").write_bytes(images.archive_of(images.docker_files(layers, config)))
+    monkeypatch.setenv("LOGQUAKE_DATABASE_PATH", "/nowhere")
+    result = run(database("mariadb") + 'image = "maria.tar"' + WORKLOAD + POWER_LOSS)
+    assert (commits(result)["total"], commits(result)["lost"]) == (66, 0)
+
+
 PLAIN = "CREATE TABLE invoices (id SERIAL PRIMARY KEY, order_id BIGINT);"
 PARTITIONED = PLAIN.replace(";", " PARTITION BY RANGE (id); CREATE TABLE rest PARTITION OF invoices DEFAULT;")
 
