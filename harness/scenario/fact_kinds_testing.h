@@ -21,7 +21,9 @@ inline std::vector<std::string> declared_fact_kinds(const std::vector<std::strin
     const std::regex declaration("std::string_view kind = \"([^\"]*)\"");
     for (std::sregex_iterator found(text.begin(), text.end(), declaration), end; found != end;
          ++found) {
-      kinds.insert((*found)[1]);
+      // Only checkers see a sim::CheckedStep. It is no trace event.
+      if (const auto kind = found->str(1); kind != "step" && !kind.starts_with("step."))
+        kinds.insert(kind);
     }
   };
   for (const auto& path : paths) {

@@ -98,8 +98,9 @@ TEST(KafkaKeys, OfCheckersAreThoseThatAreRead) {
 
 TEST(KafkaCheckers, AreCalledAsTheirRows) {
   for (const auto& choice : kafka_checkers()) {
-    const bool needs_kafka_4 =
-        choice.name == "metadata-is-consistent" || choice.name == "consumer-groups-reconcile";
+    const bool needs_kafka_4 = choice.name.starts_with("metadata-") ||
+                               choice.name == "raft-steps-are-valid" ||
+                               choice.name == "consumer-groups-reconcile";
     std::string text(needs_kafka_4 ? "[cluster]\nversion = \"4.3\"\n" : platform);
     if (choice.name.starts_with("postgres-") || choice.name == "slots-follow-offsets" ||
         choice.name == "claimed-once") {

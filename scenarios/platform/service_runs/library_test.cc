@@ -84,11 +84,12 @@ TEST(ServicesLibrary, NoticesAJobThatIsLate) {
 }
 
 TEST(ServicesKit, ListsEveryFactOfItsModels) {
-  EXPECT_EQ(sim::kinds_of(services_facts()),
-            declared_fact_kinds({"models/streams", "models/queue", "models/scheduling",
-                                 "models/services", "scenarios/streams", "scenarios/queue",
-                                 "scenarios/services", "scenarios/user_programs",
-                                 "scenarios/program_traffic", "scenarios/real_database"}));
+  EXPECT_EQ(
+      sim::kinds_of(services_facts()),
+      declared_fact_kinds({"models/streams", "models/queue", "models/scheduling", "models/services",
+                           "scenarios/streams", "scenarios/queue", "scenarios/services",
+                           "scenarios/user_programs", "scenarios/program_traffic",
+                           "scenarios/real_database", "scenarios/operations"}));
   EXPECT_EQ(sim::without_sentence(services_facts()), Texts());
 }
 

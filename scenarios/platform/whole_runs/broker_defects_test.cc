@@ -52,12 +52,12 @@ INSTANTIATE_TEST_SUITE_P(
         BrokerStory{"defects/hasty-handover.toml", kafka::hasty_handover, "K-INV-5"},
         BrokerStory{"defects/torn-batch.toml", kafka::high_watermark_unclamped, "K-INV-8"},
         BrokerStory{"defects/forgotten-overrides.toml", kafka::overrides_forgotten, "K-REP-26"},
-        BrokerStory{"defects/early-answer.toml", kafka::loads_nothing, "K-INV-62"},
+        BrokerStory{"defects/early-answer.toml", kafka::loads_nothing, "K-GRP-7"},
         BrokerStory{"defects/coordinator-after-a-comeback.toml", kafka::replacement_unstored,
-                    "K-INV-64"},
+                    "K-GRP-18"},
         BrokerStory{"defects/coordinator-after-a-comeback.toml", kafka::no_expiry_taken_for_one,
                     "K-INV-62"},
-        BrokerStory{"regressions/static-members.toml", kafka::instance_forgotten, "K-INV-81"}));
+        BrokerStory{"regressions/static-members.toml", kafka::instance_forgotten, "K-GRP-15"}));
 
 }  // namespace
 }  // namespace logquake::scenario

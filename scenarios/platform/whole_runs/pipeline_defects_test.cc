@@ -76,7 +76,7 @@ TEST_F(PipelineDefects, ABatchIsInTheLogTwiceOnlyIfItIsRenumberedAfterALostAnswe
   const auto wrong = run_seed(stories + "lost-answer.toml", &kafka::renumber_after_lost_answer, 1);
 
   EXPECT_EQ(right.verdict, Verdict::passed);
-  EXPECT_EQ(broken_by(wrong), std::set<std::string>{"K-INV-40"});
+  EXPECT_EQ(broken_by(wrong), std::set<std::string>{"K-PRD-25"});
 }
 
 // C-INV-65, C-ERR-3.
