@@ -165,8 +165,9 @@ std::vector<ExcuseCase> kafka_cases() {
        with<kafka::TransactionStateChanged>([](auto& fact) { fact.transactional_id += "-other"; })},
       {"kafka.hanging-transaction",
        {"transaction-hanging", 1, {"expect=[]"}},
-       run_with({broker + "transaction.partition.verification.enable=true"},
-                "txn.offsets-unverified")},
+       found_by("leaders-fence-producers",
+                run_with({broker + "transaction.partition.verification.enable=true"},
+                         "txn.offsets-unverified"))},
 
       {"zookeeper.lost-disk", {wiped_server}, without<sim::NodeLostDisk>()},
       {"zookeeper.forgotten-epoch",
