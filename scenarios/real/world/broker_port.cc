@@ -287,7 +287,10 @@ class BrokerPort : public Interpreter {
         Bytes batch(view.begin(), view.end());
         kafka::wire::set_base_offset(batch, each.base_offset);
         kafka::wire::set_partition_leader_epoch(batch, epoch_of(partition));
-        if (each.log_append_time != kafka::no_timestamp)
+        // The response to a duplicate has a logAppendTime under CreateTime too (K-LOG-41).
+        const bool is_stored_as_sent =
+            traffic_->logs[partition].batches.contains({each.base_offset.value(), header->crc});
+        if (each.log_append_time != kafka::no_timestamp && !is_stored_as_sent)
           kafka::wire::set_max_timestamp(batch, kafka::wire::TimestampType::log_append_time,
                                          each.log_append_time);
         note_batch(partition, batch, passage);
