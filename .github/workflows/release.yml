@@ -1,4 +1,4 @@
-# A tag such as v0.4.0 makes a draft release with the files of .ci/release. A maintainer publishes it.
+# A tag such as v0.5.0 makes a draft release with the files of .ci/release. A maintainer publishes it.
 name: release
 on:
   push:
