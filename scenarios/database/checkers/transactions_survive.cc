@@ -3,6 +3,7 @@
 #include <string>
 
 #include "harness/scenario/grants.h"
+#include "harness/scenario/step_checker.h"
 #include "models/database/facts.h"
 #include "scenarios/common/disk_damage.h"
 #include "scenarios/common/served_facts.h"
@@ -14,7 +15,7 @@
 namespace logquake::scenario {
 namespace {
 
-class CommittedTransactionsSurvive : public SelectiveChecker {
+class CommittedTransactionsSurvive : public StepChecker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     event.subscribe_to<database::TransactionCommitted, ChangeAnswered, ChangeAnsweredOutside,

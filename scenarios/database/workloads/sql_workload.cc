@@ -7,6 +7,8 @@
 #include "models/postgres/sql/lexer.h"
 #include "scenarios/database/plan/trial_server.h"
 #include "sim/base/format.h"
+#include "sim/base/text.h"
+#include "sim/show_step.h"
 #include "sim/simulation.h"
 
 namespace logquake::scenario {
@@ -39,10 +41,29 @@ bool is_in_block(std::string_view statement, bool was_in_block) {
   return was_in_block && !postgres::is_one_of(first.value(), "commit end rollback abort");
 }
 
+/// Tells the checkers when MariaDB has acknowledged the commit of changed rows.
+void report_commit(sim::Node& node, const SqlWorkload& workload, const std::string& statement,
+                   const database::ResultSet& result, std::int64_t& uncommitted_rows) {
+  const auto& server = workload.connection.address.host;
+  const auto rows = result.has_columns() ? 0 : result.affected_rows;
+  if (commits_each(workload.statements)) {
+    if (rows > 0) node.record(ChangeAnswered{server, rows});
+    return;
+  }
+
+  const auto first = postgres::token_at(statement, 0);
+  if (postgres::is_one_of(first.value(), "insert update delete replace")) uncommitted_rows += rows;
+  if (lower_case(statement).find("rollback") != std::string::npos) uncommitted_rows = 0;
+  // A step and not a trace event, so that stored runs keep their fingerprints.
+  if (first.is("commit") && uncommitted_rows > 0)
+    sim::show_step(node, ChangeAnswered{server, std::exchange(uncommitted_rows, 0)});
+}
+
 // Executes one statement, however often the connection is lost meanwhile; whether the server took
 // it.
 bool execute(sim::Node& node, const SqlWorkload& workload, const std::string& statement,
-             Progress& progress, std::optional<database::DatabaseClient>& client, bool in_block) {
+             Progress& progress, std::optional<database::DatabaseClient>& client, bool in_block,
+             std::int64_t& uncommitted_rows) {
   const auto began = node.simulation().now();
   while (!progress.is_stopped) {
     if (!in_block && (!client || !client->is_open())) {
@@ -54,6 +75,7 @@ bool execute(sim::Node& node, const SqlWorkload& workload, const std::string& st
         continue;
       }
       client.emplace(std::move(*connected));
+      uncommitted_rows = 0;
     }
     node.set_cause({});  // a statement comes from nothing that was said before
     const auto result = client->execute(statement);
@@ -63,11 +85,11 @@ bool execute(sim::Node& node, const SqlWorkload& workload, const std::string& st
       progress.writes.failed(began, node.simulation().now());
     }
     if (result) {
-      const bool has_changed = !result->has_columns() && result->affected_rows > 0;
-      if (has_changed && !client->is_postgres() && commits_each(workload.statements))
-        node.record(ChangeAnswered{workload.connection.address.host, result->affected_rows});
+      if (!client->is_postgres())
+        report_commit(node, workload, statement, *result, uncommitted_rows);
       return true;
     }
+    uncommitted_rows = 0;  // a deadlock, for example, rolls the transaction back
     progress.trouble = to_string(result.error());
     if (!result.error().is_connection_loss()) {
       if (!shows_outage(result.error())) return false;
@@ -101,6 +123,7 @@ std::string with_copy_rows(std::string statement, std::int64_t count, std::int64
 sim::Program sql_client(SqlWorkload workload, std::shared_ptr<Progress> progress) {
   return [workload = std::move(workload), progress = std::move(progress)](sim::Node& node) {
     std::optional<database::DatabaseClient> client;
+    std::int64_t uncommitted_rows = 0;
     rest(node, *progress, workload.after);
     for (std::int64_t round = 1;
          !progress->is_stopped && (workload.count == 0 || round <= workload.count); ++round) {
@@ -110,7 +133,8 @@ sim::Program sql_client(SqlWorkload workload, std::shared_ptr<Progress> progress
           rest(node, *progress, workload.think);
         const auto statement = with_copy_rows(statement_of(text, round), workload.copy_rows,
                                               (round - 1) * workload.copy_rows + 1);
-        const bool executed = execute(node, workload, statement, *progress, client, in_block);
+        const bool executed =
+            execute(node, workload, statement, *progress, client, in_block, uncommitted_rows);
         if (progress->is_stopped && !executed) break;
         progress->count(text, executed);
         if (in_block && !client) break;
