@@ -12,6 +12,7 @@
 #include "models/protocol/control.h"
 #include "models/protocol/request_steps.h"
 #include "models/zookeeper/facts.h"
+#include "scenarios/kafka/checkers/checkers.h"
 #include "sim/show_step.h"
 
 namespace logquake::kafka::kraft::broker_steps_test {
@@ -27,7 +28,8 @@ constexpr BrokerId three{3};
 /// Broker 1 has offsets 0 to 4 of epoch 0 and leads in epoch 1, with broker 2 in the ISR.
 Clauses broken_as_leader(const std::function<void(sim::Node&)>& steps,
                          const std::string& epoch_file = "0\n2\n0 0\n1 5\n") {
-  scenario::testing::Judges judges({scenario::replica_steps_are_valid()});
+  scenario::testing::Judges judges(
+      {scenario::replica_steps_are_valid(), scenario::logs_are_durable()});
   sim::Simulation simulation(sim::Options{});
   judges.listen_to(simulation);
   simulation.trace().subscribe_selective([&judges](const sim::TraceEvent& event) {
@@ -63,6 +65,21 @@ TEST(ReplicaSteps, TheEpochFileHasTheWholeHistory) {
   EXPECT_EQ(broken_as_leader([](sim::Node&) {}), Clauses{});
   EXPECT_EQ(broken_as_leader([](sim::Node&) {}, "0\n1\n0 0\n"), Clauses{"K-LOG-61"});
   EXPECT_EQ(broken_as_leader([](sim::Node&) {}, "0\n1\n1 5\n"), Clauses{"K-LOG-61"});
+}
+
+TEST(ReplicaSteps, ACompactedSegmentIsSyncedBeforeItsRename) {
+  const auto compact = [](bool syncs) {
+    return broken_as_leader([syncs](sim::Node& node) {
+      const std::string path = "logs/orders-0/00000000000000000000.log";
+      auto file = node.disk().open(path + ".cleaned", sim::Open::create);
+      ASSERT_TRUE(file && file->write(0, view_of("batch")) && (!syncs || file->sync()));
+      ASSERT_TRUE(node.disk().rename(path + ".cleaned", path) && file->sync());
+      node.record(LogFlushed{one, "orders-0", Offset(5)});
+    });
+  };
+
+  EXPECT_EQ(compact(true), Clauses{});
+  EXPECT_EQ(compact(false), Clauses{"K-INV-23"});
 }
 
 TEST(ReplicaSteps, TheHighWatermarkWaitsForFetches) {

@@ -136,6 +136,8 @@ class LogsAreDurable : public SelectiveChecker {
     const auto& disk = event.machine->disk();
     const auto from = std::exchange(log.recovery_point, below);
     for (const auto& [base, file] : segment_files_in(disk, log.folder)) {
+      // K-RET-7: only compaction renames a segment, and it has deleted the old ones.
+      if (file.was_renamed_unsynced) return fail_unsynced_rename(file, event, findings);
       if (base >= below || file.synced == file.size) continue;
       // Batches may have been appended during the fsync, which ends between two batches.
       const auto first = kafka::wire::read_header(
@@ -195,8 +197,13 @@ class LogsAreDurable : public SelectiveChecker {
   static void check_epoch_file(const Log& log, const sim::TraceEvent& event, Findings& findings) {
     const auto file = event.machine->disk().inspect(log.folder + "/leader-epoch-checkpoint");
     if (file && (file->was_renamed_unsynced || file->synced < file->size))
-      findings.violation("K-INV-23", format("{} replaced {} without syncing it first",
-                                            event.node_name, file->path));
+      fail_unsynced_rename(*file, event, findings);
+  }
+
+  static void fail_unsynced_rename(const sim::FileState& file, const sim::TraceEvent& event,
+                                   Findings& findings) {
+    findings.violation(
+        "K-INV-23", format("{} replaced {} without syncing it first", event.node_name, file.path));
   }
 
   std::map<sim::NodeId, Broker> brokers_;                    // since their last start

@@ -261,6 +261,8 @@ class ProducersFollowResponses : public StepChecker {
     auto& transaction = transactions_[fact.session];
     step.require(!transaction.is_open && !transaction.is_fatal, "K-TXN-42",
                  "it begins a transaction before the last one has a definite end");
+    step.require(fact.producer_id != kafka::no_producer_id, "K-TXN-1",
+                 "it begins a transaction before InitProducerId has succeeded");
     transaction = {.is_v2 = fact.is_v2, .is_open = true, .epoch = fact.producer_epoch};
     producers_[{step.event.node, fact.producer_id}].sessions[fact.producer_epoch] = fact.session;
   }

@@ -284,6 +284,16 @@ TEST(ProducersFollowResponses, ABatchIsRepeatedOrRenumberedOnlyForAReason) {
   EXPECT_EQ(resend(ErrorCode::request_timed_out, 1), Clauses{"K-PRD-25"});
 }
 
+TEST(ProducersFollowResponses, ATransactionNeedsAProducerId) {
+  const auto begin_with = [](ProducerId id) {
+    return IdentifiedProducer()
+        .state(client::TransactionBegan{"c", 1, id, ProducerEpoch(0)})
+        .broken();
+  };
+  EXPECT_EQ(begin_with(producer), Clauses{});
+  EXPECT_EQ(begin_with(no_producer_id), Clauses{"K-TXN-1"});
+}
+
 TEST(ProducersFollowResponses, APartitionIsAddedBeforeItsFirstBatch) {
   const auto send_after = [](ErrorCode error) {
     IdentifiedProducer sender;

@@ -209,7 +209,9 @@ class TransactionsFollowRequests : public StepChecker {
                             next.timeout_ms == request.timeout_ms;
       is_allowed = is_allowed || is_first || (state && follows(*state, request, next));
     }
-    if (is_allowed && next.updated == now && next.producer_id != kafka::no_producer_id) return;
+    if (is_allowed && next.updated == now && next.producer_id != kafka::no_producer_id &&
+        next.timeout_ms > 0)
+      return;
     const auto text = [](const State& each) {
       return format("{} with producer id {}, epoch {} and {} partitions", name_of(each.phase),
                     each.producer_id, each.epoch, each.partitions.size());

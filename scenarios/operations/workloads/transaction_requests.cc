@@ -136,6 +136,13 @@ void transaction_script(RequestScript& script) {
                 with(producer, &End::committed, !producer.committed));
   script.step(producer);  // as if the response were lost
   reject_strangers(script, producer);
+
+  script.to_leader();
+  const kafka::WritableTxnMarker stale{.producer_id = producer.producer_id,
+                                       .producer_epoch = kafka::ProducerEpoch(1000),
+                                       .topics = {{caller.plan.topic, {0}}},
+                                       .coordinator_epoch = -1};
+  script.reject("K-LOG-46", "of an earlier coordinator", kafka::WriteTxnMarkersRequest{{stale}});
 }
 
 }  // namespace logquake::scenario::operations
