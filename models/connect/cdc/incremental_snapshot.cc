@@ -32,6 +32,30 @@ std::string instant_text(WallTime time) {
   return format("{}.{:09}Z", text, (since % 1s) / 1ns);
 }
 
+/// Compares a key with a tuple such as "(1, 'a')" column by column, as Debezium does.
+std::string key_condition(const std::vector<std::string>& columns, std::string_view comparison,
+                          std::string_view tuple) {
+  std::vector<std::string> values(1);
+  bool is_quoted = false;  // both dialects double a quote inside a literal
+  for (const char letter : tuple.substr(1, tuple.size() - 2)) {
+    if (letter == '\'') is_quoted = !is_quoted;
+    if (letter == ',' && !is_quoted) {
+      values.emplace_back();
+    } else {
+      values.back() += letter;
+    }
+  }
+  // With too few or too many values, the key has changed and the server refuses the query.
+  if (values.size() != columns.size())
+    return format("({}) {} {}", joined(columns), comparison, tuple);
+
+  auto condition = format("({}) {} ({})", columns.back(), comparison, values.back());
+  for (auto at = columns.size() - 1; at-- > 0;)
+    condition = format("({0} {1} {2} OR ({0} = {2} AND {3}))", columns[at], comparison.front(),
+                       values[at], condition);
+  return condition;
+}
+
 }  // namespace
 
 IncrementalSnapshot::IncrementalSnapshot(SourceTaskContext& context, const CdcSettings& settings,
@@ -220,11 +244,11 @@ Result<bool> IncrementalSnapshot::fill_window(const database::TableSchema& table
     if (rows && !rows->empty()) progress_.largest_key = key_in_sql(table, rows->front());
   }
   if (!progress_.largest_key.empty()) {
-    const std::string key = format("({})", joined(keys));
     const auto& last = progress_.last_key;
-    rows = ask(format("{}{} AND {} <= {} ORDER BY {} LIMIT {}", select,
-                      last.empty() ? "" : format(" AND {} > {}", key, last), key,
-                      progress_.largest_key, joined(keys), settings_.chunk_size));
+    rows = ask(format("{}{} AND {} ORDER BY {} LIMIT {}", select,
+                      last.empty() ? "" : " AND " + key_condition(keys, ">", last),
+                      key_condition(keys, "<=", progress_.largest_key), joined(keys),
+                      settings_.chunk_size));
   }
   if (!rows) {
     const Error failure = rows.error();

@@ -114,6 +114,7 @@ Status WorkerSourceTask::execute(SourceTask& task) {
       reported_paused_ = control_.paused;
       control_.on_pause_or_resume(reported_paused_);
       if (auto committed = commit_transaction(task); !committed) return committed;
+      if (reported_paused_ && !control_.paused) continue;  // resumed during that commit
     }
     if (control_.paused) {
       control_.stop.sleep(pause_slice);
