@@ -107,6 +107,7 @@ constexpr auto all_clauses = std::to_array<Clause>({
            "Task configurations are acknowledged before their commit record is written."},
     Clause{"C-DBZ-37", "A snapshot that is interrupted starts again from its first table."},
     Clause{"C-DBZ-46", "Within a transaction, Debezium's offset points at its start."},
+    Clause{"C-DBZ-72", "An incremental snapshot sends no row older than its last streamed change."},
     Clause{"C-DBZ-91", "An offset has the GTIDs from before the current transaction."},
     Clause{"C-EOS-3", "Old source tasks are fenced before a new generation starts."},
     Clause{"C-EOS-4", "A source task starts only if its configuration is still current."},

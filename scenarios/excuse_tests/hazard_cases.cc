@@ -40,6 +40,9 @@ std::vector<ExcuseCase> hazard_cases() {
        {"consumer-protocol-swarm", 80875},
        with<kafka::kraft::BrokerStateChanged>(
            [](auto& fact) { fact.epoch = kafka::BrokerEpoch(1); })},
+      {"hazard.alter-before-repeated-snapshot",
+       {"regressions/alter-before-repeated-snapshot"},
+       without<database::TableAltered>()},
       {"hazard.alter-before-blocking-snapshot",
        {"cdc-wide-swarm", 90000245},
        without<database::TableAltered>()}};

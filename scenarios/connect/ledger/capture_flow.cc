@@ -29,6 +29,16 @@ bool is_skipped_by(const connect::CdcSettings& settings, const KeyChange& change
   return settings.skips(letters.at(static_cast<std::size_t>(change.kind)));
 }
 
+/// Whether Kafka has only the first records of one row change in that commit (C-DBZ-93).
+bool has_half_a_change(const TableReads& table, std::int64_t commit) {
+  return std::ranges::any_of(table.keys, [commit](const auto& row) {
+    return std::ranges::any_of(row.second, [commit](const RowRead* read) {
+      return read->commit == commit && read->is_continued && read->partition != nullptr &&
+             (read->continuation == nullptr || read->continuation->partition == nullptr);
+    });
+  });
+}
+
 }  // namespace
 
 Outcome Capture::replaced() {
@@ -398,6 +408,11 @@ std::pair<AllowedBy, std::string> Capture::why_passed(const KeyChange& change) c
     return {*torn.excuse, torn.why};
   if (was_excluded_before(change))
     return {causes::reconfiguration, "the connector was already past them"};
+  if (change.kind == KeyChange::Kind::insert && source_->lives > 1 && reads_ != nullptr &&
+      has_half_a_change(*reads_, change.commit))
+    return {
+        excuses::half_a_change,
+        "the task stored the offset of a key change before Kafka had the record with the new key"};
   return {causes::none, "the connector read past them without producing them"};
 }
 

@@ -387,8 +387,19 @@ RowRead* Connectors::read_from_log(Connector& source, const connect::RecordRead&
       .commit = streamed ? *streamed : source.server->commit_before(position, where->transactions),
       .is_streamed = streamed.has_value(),
       .is_tombstone = fact.value == "null",
-      .is_in_incremental_snapshot = where->is_in_incremental_snapshot});
-  return source.tables[fact.table].keys[fact.key].emplace_back(&read);
+      .is_in_incremental_snapshot = where->is_in_incremental_snapshot,
+      .is_continued = streamed && fact.is_continued});
+  auto& table = source.tables[fact.table];
+  if (streamed) {
+    auto* previous = std::exchange(table.last_streamed, &read);
+    if (previous != nullptr && previous->life == source.lives &&
+        table.last_offset == fact.source_offset) {
+      previous->is_continued = true;
+      previous->continuation = &read;
+    }
+    table.last_offset = fact.source_offset;
+  }
+  return table.keys[fact.key].emplace_back(&read);
 }
 
 RowRead* Connectors::read_from_wal(Connector& source, const connect::RecordRead& fact) {

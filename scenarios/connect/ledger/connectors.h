@@ -40,6 +40,9 @@ struct RowRead {
   RecordNumber record = no_record;
   std::optional<Outcome> skipped{};
   Instant acknowledged{};
+  // A change of the key is three records with one offset: delete, tombstone and create.
+  bool is_continued = false;
+  const RowRead* continuation = nullptr;  // null if the task stopped before it
 };
 
 struct TableReads {
@@ -50,6 +53,8 @@ struct TableReads {
   std::string reached_timestamp;
   std::int64_t unread = 0;  // rows of the last answer
   std::int64_t life = 0;    // Connector::lives at the last query
+  RowRead* last_streamed = nullptr;
+  std::string last_offset;  // of that record
 };
 
 /// Of a connector of which only the records and the committed offsets can be seen, as on real servers.

@@ -19,6 +19,10 @@ std::uint64_t sequence_of(const std::string& gtid) {
   return database::parse_gtids(gtid).value().front().sequence;
 }
 
+bool is_delete(const connect::RecordRead& record) {
+  return record.value == "null" || record.value.find(",op=d,") != std::string::npos;
+}
+
 bool is_about_history(const std::string& reason) {
   using namespace connect;
   return std::ranges::any_of(
@@ -110,7 +114,8 @@ void CapturedChanges::on_connector_fact(const sim::TraceEvent& event) {
     may_overlap_ = may_overlap_ || event.node != tasks_.back().worker;
     const bool is_transactional = sources_->is_transactional(capture_.connector);
     if (!is_transactional || event.node == task_that_counts().worker)  // otherwise it is fenced
-      note(read->source_offset, false, read->is_continued && history_->transactions().is_used());
+      note(read->source_offset, false,
+           read->is_continued && (history_->transactions().is_used() || is_delete(*read)));
   } else if (const auto* produced = event.as<connect::RecordProduced>(); own(produced)) {
     if (!sources_->acknowledged_in()) note(produced->source_offset, true);
   } else if (const auto* skipped = event.as<connect::SourceRecordSkipped>(); own(skipped)) {

@@ -1,7 +1,9 @@
 // Source tasks that fail again at every restart.
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -25,7 +27,8 @@ class ConnectorHazards : public HazardWatch {
 
   void on_fact(const sim::TraceEvent& event, Findings&) override {
     event.subscribe_to<database::GroupLogged, database::TableAltered, connect::StreamingBegan,
-                       connect::TableSnapshotted, connect::TaskFailed>();
+                       connect::TableSnapshotted, connect::TaskFailed,
+                       connect::SourceOffsetsCommitted, connect::SnapshotTaken>();
     if (const auto* logged = event.as<database::GroupLogged>()) {
       last_logged_[event.node] = {logged->file, logged->position};
     } else if (const auto* altered = event.as<database::TableAltered>()) {
@@ -39,11 +42,22 @@ class ConnectorHazards : public HazardWatch {
     } else if (const auto* done = event.as<connect::TableSnapshotted>()) {
       if (altered_.contains(done->table))
         snapshots_[done->connector] = {event.id, altered_.at(done->table)};
+    } else if (const auto* stored = event.as<connect::SourceOffsetsCommitted>()) {
+      is_in_snapshot_[stored->connector] =
+          stored->source_offset.find(R"("snapshot":true)") != std::string::npos;
+    } else if (const auto* taken = event.as<connect::SnapshotTaken>()) {
+      note_newer_definitions(*taken);
     } else if (const auto* failed = event.as<connect::TaskFailed>()) {
       const auto has = [&](std::string_view part) {
         return failed->reason.find(part) != std::string::npos;
       };
-      if (has(connect::wrong_row_size) && snapshots_.contains(failed->connector)) {
+      if (has(connect::wrong_row_size) &&
+          std::ranges::any_of(newer_definitions_[failed->connector], has)) {
+        failures_[failed->reason] = {&excuses::altered_between_snapshots,
+                                     "the repeated snapshot read the table's new definition, and "
+                                     "streaming began before the ALTER",
+                                     {event.id}};
+      } else if (has(connect::wrong_row_size) && snapshots_.contains(failed->connector)) {
         failures_[failed->reason] = {&excuses::altered_before_snapshot,
                                      "a blocking snapshot read the table's new definition before "
                                      "the rows from before the ALTER were streamed",
@@ -73,6 +87,20 @@ class ConnectorHazards : public HazardWatch {
     BinlogPosition altered_at;
   };
 
+  // C-DBZ-37: a repeated snapshot keeps the stored position, but reads the present definitions.
+  void note_newer_definitions(const connect::SnapshotTaken& taken) {
+    auto& tables = newer_definitions_[taken.connector];
+    tables.clear();
+    if (!is_in_snapshot_[taken.connector]) return;
+    for (const auto& [table, position] : altered_) {
+      if (position > BinlogPosition{taken.file, taken.position})
+        tables.insert(format(" in {},", table.substr(table.find('.') + 1)));
+    }
+  }
+
+  std::map<std::string, bool> is_in_snapshot_;  // by connector, according to its stored offset
+  std::map<std::string, std::set<std::string>>
+      newer_definitions_;  // by connector; tables as a failure names them
   bool has_short_fencing_timeout_;
   std::map<sim::NodeId, BinlogPosition> last_logged_;
   std::map<std::string, BinlogPosition> altered_;  // by table

@@ -79,6 +79,15 @@ inline constexpr Excuse altered_before_snapshot{
     .when = "a task failed on a row from before the ALTER, after a snapshot of the altered table",
     .covers = "the changes that this task has not delivered",
     .harms = {report::Harm::outage}};
+inline constexpr Excuse altered_between_snapshots{
+    .name = "hazard.alter-before-repeated-snapshot",
+    .clause = "C-INV-15",
+    .allowed_by = "ALTER TABLE before an interrupted snapshot was repeated",
+    .when =
+        "a task failed on a row from before the ALTER, after it repeated its snapshot at the "
+        "stored position",
+    .covers = "the changes that this task has not delivered",
+    .harms = {report::Harm::outage}};
 inline constexpr Excuse short_fencing_timeout{
     .name = "hazard.zombie-fencing-timeout",
     .clause = "C-INV-12",
@@ -87,10 +96,17 @@ inline constexpr Excuse short_fencing_timeout{
     .covers = "the rows that the failed tasks have not delivered",
     .harms = {report::Harm::outage}};
 
-inline constexpr std::array of_hazards{
-    &unseen_growth,           &offset_of_deleted_topic, &stray_replica,
-    &stuck_deletion,          &flipped_offset,          &flipped_epoch,
-    &dropped_write,           &epoch_of_dead_candidate, &replaced_registration,
-    &altered_before_snapshot, &short_fencing_timeout};
+inline constexpr std::array of_hazards{&unseen_growth,
+                                       &offset_of_deleted_topic,
+                                       &stray_replica,
+                                       &stuck_deletion,
+                                       &flipped_offset,
+                                       &flipped_epoch,
+                                       &dropped_write,
+                                       &epoch_of_dead_candidate,
+                                       &replaced_registration,
+                                       &altered_before_snapshot,
+                                       &altered_between_snapshots,
+                                       &short_fencing_timeout};
 
 }  // namespace logquake::scenario::excuses

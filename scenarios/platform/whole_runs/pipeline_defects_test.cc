@@ -162,7 +162,7 @@ TEST_F(PipelineDefects, AReplicaPartsFromItsPrimaryOnlyIfItsPositionIsNotInItsTr
 TEST_F(PipelineDefects, AChunksRowOvertakesItsChangeOnlyIfTheWindowKeepsIt) {
   EXPECT_EQ(run_seed("tables-incremental-snapshot", nullptr, 1).verdict, Verdict::passed);
   EXPECT_EQ(broken_by(run_seed("tables-incremental-snapshot", &connect::keep_stale_window, 1)),
-            std::set<std::string>{"C-INV-64"});
+            std::set<std::string>{"C-DBZ-72"});
 }
 
 /// Counts the offsets of the users that are stored while the orders wait for their leader.

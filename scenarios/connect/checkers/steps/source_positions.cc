@@ -115,6 +115,8 @@ class SourceOffsetsAreExact : public SelectiveChecker {
     std::string resumed{};  // the stored offset, until the first row
     std::array<std::int64_t, 3> place{};
     std::optional<std::int64_t> transaction_records{};  // since a BEGIN record
+    // Tables and keys that were streamed since an incremental snapshot's open watermark.
+    std::optional<std::set<std::pair<std::string, std::string>>> changed_in_window{};
   };
   using Life = ConnectTaskLives<Task>::Life;
 
@@ -138,6 +140,7 @@ class SourceOffsetsAreExact : public SelectiveChecker {
     }
     check_transaction(fact, task, findings);
     if (is_in_snapshot) report_offset("C-DBZ-37", fact, "although its snapshot is over", findings);
+    if (offset.has("incremental_snapshot_")) check_window(fact, task, findings);
     if (fact.table.empty()) return;
     if (offset.is_binlog()) {
       check_binlog_row(fact, task, findings);
@@ -147,6 +150,22 @@ class SourceOffsetsAreExact : public SelectiveChecker {
       check_wal_row(fact, task, findings);
     }
     task.offset = fact.source_offset;
+  }
+
+  // The chunk may hold the row as it was before the change, and would overwrite the change.
+  static void check_window(const connect::RecordRead& fact, Task& task, Findings& findings) {
+    auto& changed = task.changed_in_window;
+    const OffsetText value{fact.value};
+    if (value.has("=snapshot-window-open,")) changed.emplace();
+    if (!changed || fact.table.empty()) return;
+    if (!value.has(",snapshot=incremental,")) {
+      changed->emplace(fact.table, fact.key);
+    } else if (changed->contains({fact.table, fact.key})) {
+      findings.violation("C-DBZ-72",
+                         format("{} sends row {} of {} from a snapshot chunk, although it has "
+                                "streamed a change of that row since the chunk's open watermark",
+                                fact.connector, fact.key, fact.table));
+    }
   }
 
   void check_query(const connect::QueryStarted& fact, Life& life, Findings& findings) const {
