@@ -6,6 +6,7 @@
 #include "models/broker/facts.h"
 #include "models/broker/kraft/steps.h"
 #include "models/broker/replication/steps.h"
+#include "models/broker/storage_facts.h"
 #include "models/broker/zookeeper/zookeeper_schema.h"
 #include "models/kraft/facts.h"
 #include "models/kraft/steps.h"
@@ -73,8 +74,8 @@ TEST(ReplicaSteps, ACompactedSegmentIsSyncedBeforeItsRename) {
       const std::string path = "logs/orders-0/00000000000000000000.log";
       auto file = node.disk().open(path + ".cleaned", sim::Open::create);
       ASSERT_TRUE(file && file->write(0, view_of("batch")) && (!syncs || file->sync()));
-      ASSERT_TRUE(node.disk().rename(path + ".cleaned", path) && file->sync());
-      node.record(LogFlushed{one, "orders-0", Offset(5)});
+      ASSERT_TRUE(node.disk().rename(path + ".cleaned", path).ok());
+      node.record(LogCleaned{one, "orders-0", {}, Offset(5), Offset(5), 9, 5});
     });
   };
 

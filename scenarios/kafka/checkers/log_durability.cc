@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "models/broker/facts.h"
+#include "models/broker/storage_facts.h"
 #include "models/protocol/wire/record_batch.h"
 #include "scenarios/common/checker_factory.h"
 #include "scenarios/common/disk_damage.h"
@@ -28,7 +29,7 @@ class LogsAreDurable : public SelectiveChecker {
     event.subscribe_to<kafka::BatchAppended, kafka::LogFlushed, kafka::LogTruncated,
                        kafka::BecameLeader, kafka::LogRecovered, kafka::LogLoaded,
                        kafka::LogsClosed, kafka::BrokerStarted, sim::NodeStarted,
-                       sim::NodeLostPower, sim::FaultStruck>();
+                       sim::NodeLostPower, sim::FaultStruck, kafka::LogCleaned>();
     if (const auto* appended = event.as<kafka::BatchAppended>()) {
       if (!truncated_.empty() && truncated_.erase({event.node, appended->partition}) > 0)
         check_checkpoint(*appended, event, findings);
@@ -39,6 +40,9 @@ class LogsAreDurable : public SelectiveChecker {
       if (auto* log = find(event, cut->partition))
         log->recovery_point = std::min(log->recovery_point, cut->to);
       if (cut->to < cut->from) truncated_.emplace(event.node, cut->partition);
+    } else if (const auto* cleaned = event.as<kafka::LogCleaned>()) {
+      if (const auto* log = find(event, cleaned->partition))
+        check_cleaned(*log, *cleaned, event, findings);
     } else if (const auto* leads = event.as<kafka::BecameLeader>()) {
       if (const auto* log = find(event, leads->partition)) check_epoch_file(*log, event, findings);
     } else if (const auto* recovered = event.as<kafka::LogRecovered>()) {
@@ -136,8 +140,6 @@ class LogsAreDurable : public SelectiveChecker {
     const auto& disk = event.machine->disk();
     const auto from = std::exchange(log.recovery_point, below);
     for (const auto& [base, file] : segment_files_in(disk, log.folder)) {
-      // K-RET-7: only compaction renames a segment, and it has deleted the old ones.
-      if (file.was_renamed_unsynced) return fail_unsynced_rename(file, event, findings);
       if (base >= below || file.synced == file.size) continue;
       // Batches may have been appended during the fsync, which ends between two batches.
       const auto first = kafka::wire::read_header(
@@ -198,6 +200,16 @@ class LogsAreDurable : public SelectiveChecker {
     const auto file = event.machine->disk().inspect(log.folder + "/leader-epoch-checkpoint");
     if (file && (file->was_renamed_unsynced || file->synced < file->size))
       fail_unsynced_rename(*file, event, findings);
+  }
+
+  // K-RET-7. Other segments may have been renamed too, by a deletion that a power loss undid.
+  static void check_cleaned(const Log& log, const kafka::LogCleaned& fact,
+                            const sim::TraceEvent& event, Findings& findings) {
+    for (const auto& [base, file] : segment_files_in(event.machine->disk(), log.folder)) {
+      if (base < fact.end && file.size == fact.bytes_after && file.was_renamed_unsynced &&
+          file.synced < file.size)
+        fail_unsynced_rename(file, event, findings);
+    }
   }
 
   static void fail_unsynced_rename(const sim::FileState& file, const sim::TraceEvent& event,
