@@ -36,7 +36,7 @@ class Epochs : public SelectiveChecker {
         broken(format("accepts epoch {} after epoch {}", promised->epoch, member.accepted),
                member.promise, event, findings);
       }
-      member.accepted = promised->epoch;
+      member.accepted = member.synced_accepted = promised->epoch;
       member.promise = event.id;
     } else if (const auto* adopted = event.as<zookeeper::EpochAdopted>()) {
       take_adoption(adopted->epoch, event, findings);
@@ -69,7 +69,8 @@ class Epochs : public SelectiveChecker {
   struct Member {
     std::int64_t accepted = 0;
     std::int64_t current = 0;
-    // `current` may be read from the page cache after a crash during its write.
+    // Either epoch may be read from the page cache after a crash during its write.
+    std::int64_t synced_accepted = 0;
     std::int64_t synced_current = 0;
     sim::EventId promise;
     sim::EventId adoption;
@@ -109,9 +110,9 @@ class Epochs : public SelectiveChecker {
   void take_files(const zookeeper::EpochsRead& read, const sim::TraceEvent& event,
                   Findings& findings) {
     auto& member = members_[std::string(event.node_name)];
-    if (read.accepted < member.accepted)
+    if (read.accepted < member.synced_accepted)
       broken(format("starts with accepted epoch {}, but had accepted {} before", read.accepted,
-                    member.accepted),
+                    member.synced_accepted),
              member.promise, event, findings);
     if (read.current < member.synced_current)
       broken(
