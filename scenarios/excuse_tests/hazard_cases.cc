@@ -43,6 +43,9 @@ std::vector<ExcuseCase> hazard_cases() {
       {"hazard.alter-before-repeated-snapshot",
        {"regressions/alter-before-repeated-snapshot"},
        without<database::TableAltered>()},
+      {"hazard.alter-before-repeated-snapshot",
+       {"cdc-operations-swarm", 97000164},
+       without<database::TableAltered>()},
       {"hazard.alter-before-blocking-snapshot",
        {"cdc-wide-swarm", 90000245},
        without<database::TableAltered>()}};

@@ -27,8 +27,7 @@ class ConnectorHazards : public HazardWatch {
 
   void on_fact(const sim::TraceEvent& event, Findings&) override {
     event.subscribe_to<database::GroupLogged, database::TableAltered, connect::StreamingBegan,
-                       connect::TableSnapshotted, connect::TaskFailed,
-                       connect::SourceOffsetsCommitted, connect::SnapshotTaken>();
+                       connect::TableSnapshotted, connect::TaskFailed, connect::SnapshotTaken>();
     if (const auto* logged = event.as<database::GroupLogged>()) {
       last_logged_[event.node] = {logged->file, logged->position};
     } else if (const auto* altered = event.as<database::TableAltered>()) {
@@ -42,9 +41,6 @@ class ConnectorHazards : public HazardWatch {
     } else if (const auto* done = event.as<connect::TableSnapshotted>()) {
       if (altered_.contains(done->table))
         snapshots_[done->connector] = {event.id, altered_.at(done->table)};
-    } else if (const auto* stored = event.as<connect::SourceOffsetsCommitted>()) {
-      is_in_snapshot_[stored->connector] =
-          stored->source_offset.find(R"("snapshot":true)") != std::string::npos;
     } else if (const auto* taken = event.as<connect::SnapshotTaken>()) {
       note_newer_definitions(*taken);
     } else if (const auto* failed = event.as<connect::TaskFailed>()) {
@@ -91,14 +87,14 @@ class ConnectorHazards : public HazardWatch {
   void note_newer_definitions(const connect::SnapshotTaken& taken) {
     auto& tables = newer_definitions_[taken.connector];
     tables.clear();
-    if (!is_in_snapshot_[taken.connector]) return;
+    const BinlogPosition start{taken.file, taken.position};
+    if (snapshot_starts_[taken.connector].insert(start).second) return;
     for (const auto& [table, position] : altered_) {
-      if (position > BinlogPosition{taken.file, taken.position})
-        tables.insert(format(" in {},", table.substr(table.find('.') + 1)));
+      if (position > start) tables.insert(format(" in {},", table.substr(table.find('.') + 1)));
     }
   }
 
-  std::map<std::string, bool> is_in_snapshot_;  // by connector, according to its stored offset
+  std::map<std::string, std::set<BinlogPosition>> snapshot_starts_;  // by connector
   std::map<std::string, std::set<std::string>>
       newer_definitions_;  // by connector; tables as a failure names them
   bool has_short_fencing_timeout_;
