@@ -47,6 +47,7 @@ std::map<std::string, std::string> exemptions() {
        "cluster.release, connect.debezium_release, connect.plugins, connect.runtime, "
        "database.image, database.runtime"},
       {"built-in scenarios start no commands; conformance/programs tests programs",
+       "action=delay-request, action=dump-threads, "
        "action=stop-program, http.after, http.body, http.count, http.every, http.headers, "
        "http.method, http.path, http.retries, http.timeout, http.to, program.command, "
        "program.copies, program.directory, program.env, program.events, program.exits, "
@@ -59,6 +60,7 @@ std::map<std::string, std::string> exemptions() {
        "action=fail-http, stub.body, stub.delay, stub.headers, stub.idempotency_key, stub.name, "
        "database.trust, effects.consumers, effects.every, effects.input, effects.malformed_topic, "
        "effects.accept, effects.directory, stub.memory, effects.strict, effects.varied, "
+       "effects.race, effects.retries, "
        "effects.rounds, program.entrypoint, program.image, stub.protocol, "
        "stub.port, stub.route, stub.status, produce.avro_schema, produce.headers"},
       {"it tests real client libraries; conformance/programs draws it",

@@ -22,6 +22,8 @@ struct FailureSummary {
   std::string message;     // of the example
   std::string story;       // of the example, of many lines; may be empty
   std::string command;     // brings the example back
+  std::string file{};      // the user's source file that it is about, if that is known
+  std::int64_t line = 0;
 };
 
 struct ScenarioSummary {

@@ -53,7 +53,8 @@ struct Difference {
     unowned,  // a new item that names no input
     changed,  // a shared item, which is otherwise left alone; without a `field` it was deleted
     too_low,  // a shared number changed by `found` instead of `expected`
-    too_high
+    too_high,
+    acknowledged  // of a race: both inputs are, while a serial order refuses one
   };
   Reason reason = Reason::missing;
   EffectPlace place{};
@@ -83,6 +84,7 @@ struct Deviation {
     duplicated,
     stuck,
     new_outcome,
+    race,  // two inputs overlap, and end as neither serial order does
     undecided,
     other_outcome,  // the user has accepted it, or it was only a detour
     repeated

@@ -63,6 +63,8 @@ std::string difference_text(const Difference& each) {
     case too_low:
     case too_high:
       return format("{} changed by {} instead of {}", shared, each.found, each.expected);
+    case acknowledged:
+      return "both inputs were acknowledged, but only one took effect";
   }
   return {};
 }
@@ -100,8 +102,8 @@ std::string present_text(const Deviation& deviation) {
 }  // namespace
 
 std::string_view name_of(Deviation::Kind kind) {
-  constexpr std::array names{"lost",        "half done", "duplicated",    "stuck",
-                             "new outcome", "unknown",   "other outcome", "repeated"};
+  constexpr std::array names{"lost", "half done", "duplicated",    "stuck",   "new outcome",
+                             "race", "unknown",   "other outcome", "repeated"};
   return names.at(static_cast<std::size_t>(kind));
 }
 
@@ -134,6 +136,7 @@ std::string state_text(const Deviation& deviation) {
   if (const auto& lag = deviation.backlog; deviation.kind == stuck && !lag.program.empty())
     return format("an input waits for ever, because {} does not get past offset {} of {}: {}",
                   lag.program, lag.offset, lag.partition, text);
+  if (deviation.kind == race) return "no serial order ends like this: " + text;
   if (deviation.kind == undecided) return text + ", unless it is one that names no input";
   if (deviation.number == 0 || deviation.kind == duplicated || deviation.kind == repeated)
     return text;

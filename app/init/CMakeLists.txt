@@ -42,6 +42,7 @@ add_library(logquake_init
   server_sites.cc
   spring_programs.cc
   store_programs.cc
+  tool_output.cc
   trial_run.cc
   topics.cc)
 logquake_embed(logquake_init example.toml init_example_toml)

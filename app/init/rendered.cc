@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdio>
 #include <filesystem>
 
+#include "app/init/tool_output.h"
 #include "harness/document/patterns.h"
 #include "harness/run/replay_command.h"
 #include "reports/secrets/hidden_passwords.h"
@@ -16,15 +16,6 @@ namespace logquake::scenario::init {
 namespace {
 
 using config::has_match;
-
-/// Empty if the tool is missing, fails, or exceeds 20 s or 8 MiB.
-std::string tool_output(const std::string& command) {
-  std::FILE* pipe = ::popen(format("timeout 20 {} 2>/dev/null </dev/null", command).c_str(), "r");
-  if (pipe == nullptr) return {};
-  std::string output(std::size_t{8} << 20, '\0');
-  output.resize(std::fread(output.data(), 1, output.size(), pipe));
-  return ::pclose(pipe) == 0 ? output : "";
-}
 
 /// Kustomize would download whatever is no local file.
 bool has_local_bases_only(const Project& project, const std::string& folder, int& visits_left) {

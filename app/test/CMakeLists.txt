@@ -22,12 +22,14 @@ logquake_library(samples
 
 logquake_library(service_test
   SOURCES
+    attack_log.cc
     attacks.cc
     campaign.cc
     chains.cc
     cures.cc
     failed_inputs.cc
     finding_list.cc
+    first_assignment.cc
     h2_replacement.cc
     input_question.cc
     input_search.cc
@@ -42,12 +44,20 @@ logquake_library(service_test
     observed_file.cc
     own_commands.cc
     peers.cc
+    races/pairs.cc
+    races/races.cc
     reach.cc
     result_page.cc
+    result_sarif.cc
     result_text.cc
+    retries.cc
     sample_candidates.cc
     saved_effects.cc
     saved_repairs.cc
+    source/agents.cc
+    source/locate.cc
+    source/source_files.cc
+    source/step_lines.cc
     specification.cc
     speed_defaults.cc
     start_advice.cc
@@ -57,10 +67,14 @@ logquake_library(service_test
     started_jar.cc
     test_command.cc
     test_run.cc
+    unattacked.cc
     workbench.cc
     workload_samples.cc
   PUBLIC logquake::cli logquake::effects logquake::samples
   PRIVATE logquake::init logquake::user_programs)
+logquake_embed(logquake_service_test source/agents/CallSites.java call_sites_java)
+logquake_embed(logquake_service_test source/agents/call_sites.cjs call_sites_js)
+logquake_embed(logquake_service_test source/agents/sitecustomize.py call_sites_python)
 
 logquake_test(user_programs
   SOURCES samples/samples_test.cc

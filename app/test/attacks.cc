@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "harness/document/patterns.h"
 #include "reports/plain_text.h"
+#include "scenarios/common/nodes.h"
 #include "scenarios/program_traffic/facts.h"
 #include "scenarios/user_programs/facts.h"
 #include "sim/base/contains.h"
@@ -16,6 +18,8 @@ namespace {
 
 constexpr Duration outage_length = 310s;  // above max.poll.interval.ms, and ten attempts of 30 s
 constexpr Duration stall_length = 6s;     // above auto.commit.interval.ms
+constexpr Duration broker_absence = 25s;  // above a broker's session timeout, also with ZooKeeper
+constexpr Duration database_absence = 10s;
 constexpr Duration random_span = 8s;
 
 constexpr Duration random_interval = 500ms;
@@ -29,28 +33,69 @@ Duration further_preparation(const Trial& trial, const Observation& reference) {
   return std::chrono::ceil<std::chrono::seconds>(each * (random_rounds - trial.plan.rounds));
 }
 
+/// Up to the fault, the run is the reference run to the nanosecond.
+Duration instant_of(const Step& step, FaultKind kind) {
+  if (kind == FaultKind::failover && step.kind == Step::Kind::sql) return step.done_at + 1ns;
+  return (kind == FaultKind::lost_reply ? step.last_at : step.at) - 1ns;
+}
+
 }  // namespace
 
-Attacks::Attacks(Trial trial, const Observation& reference)
-    : trial_(std::move(trial)),
-      first_input_(reference.first_input + further_preparation(trial_, reference)) {
-  constexpr std::size_t most_steps = 24;
-  const auto& effects = trial_.plan.inputs.back().effects;
-  const auto second = reference.sent.end() - (trial_.plan.rounds - 1);
-  auto all = reference.steps;
+std::vector<Step> steps_between(Duration from, Duration to, const Input& input,
+                                const Observation& run) {
+  std::vector<Step> steps;
+  auto all = run.steps;
   std::ranges::stable_sort(all, {}, &Step::at);
   for (auto& step : all) {
-    if (step.at < second->at || step.at >= std::next(second)->at) continue;
+    if (step.at < from || step.at >= to) continue;
     if (step.kind == Step::Kind::log &&
-        std::ranges::count(effects, report::EffectPlace{report::EffectPlace::Kind::log, step.title},
+        std::ranges::count(input.effects,
+                           report::EffectPlace{report::EffectPlace::Kind::log, step.title},
                            &Effect::place) == 0)
       continue;
     if (step.kind == Step::Kind::log) step.title = "its log line";
-    const auto repeats = std::ranges::count_if(steps_, [&step](const Step& each) {
+    const auto repeats = std::ranges::count_if(steps, [&step](const Step& each) {
       return each.program == step.program && each.title == step.title;
     });
-    if (repeats < (step.is_write() ? 3 : 1)) steps_.push_back(step);
+    if (repeats < (step.is_write() ? 3 : 1)) steps.push_back(step);
   }
+  return steps;
+}
+
+const Step* writer_of(const report::EffectPlace& place, const std::vector<Step>& steps) {
+  using Kind = report::EffectPlace::Kind;
+  const auto writes_it = [&place](const Step& step) {
+    if (effects::is_topic(place))
+      return step.topic == place.name && step.kind != Step::Kind::fetch &&
+             step.kind != Step::Kind::commit && step.kind != Step::Kind::sink;
+    if (place.kind == Kind::stub)
+      return step.kind == Step::Kind::call &&
+             place.name.starts_with(format("{} ", topic_part(step.peer)));
+    // "shop.orders", or "shop.orders on database-2".
+    const auto table = config::captured(place.name, R"(([^. ]+)(?: on \S+)?$)");
+    if (place.kind == Kind::table)
+      return step.kind == Step::Kind::sql &&
+             (step.title + ",").find(format(" {},", table)) != std::string::npos;
+    return step.kind == Step::Kind::store;
+  };
+  const auto found = std::ranges::find_if(steps, writes_it);
+  return found == steps.end() ? nullptr : &*found;
+}
+
+sim::FaultStep delay_of(const Step& step, Duration at, Duration length) {
+  return {sim::AtInstant{at - 1ns},
+          sim::Invoke{"delay-request", format("{} to={} for={}", step.node,
+                                              step.peer == "Kafka" ? step.broker : step.peer,
+                                              logquake::to_text(length))}};
+}
+
+Attacks::Attacks(Trial trial, const Observation& reference, std::vector<std::string> replicated)
+    : trial_(std::move(trial)),
+      first_input_(reference.first_input + further_preparation(trial_, reference)),
+      replicated_(std::move(replicated)) {
+  constexpr std::size_t most_steps = 24;
+  const auto second = reference.sent.end() - (trial_.plan.rounds - 1);
+  steps_ = steps_between(second->at, std::next(second)->at, input(), reference);
   left_out_ = steps_.size() - std::min(steps_.size(), most_steps);
   steps_.resize(steps_.size() - left_out_);
   for (const auto& step : steps_) {
@@ -71,16 +116,21 @@ bool Attacks::follows(std::size_t step, Step::Kind kind) const {
 bool Attacks::applies(std::size_t step, FaultKind kind) const {
   const auto& own = steps_[step];
   if (own.kind == Step::Kind::fetch) return false;
-  if (own.kind == Step::Kind::sink) return kind == FaultKind::kill;
-  if (own.kind == Step::Kind::read) return kind == FaultKind::error;
+  if (own.is_modelled)
+    return own.kind == Step::Kind::sql ? kind >= FaultKind::error && kind <= FaultKind::outage
+                                       : kind == FaultKind::kill;
+  // A read of a peer that is no store is an HTTP GET.
+  if (own.kind == Step::Kind::read)
+    return kind == FaultKind::error || (kind == FaultKind::hang && own.title.starts_with("GET /"));
   const bool has_peer = own.kind != Step::Kind::reply && own.kind != Step::Kind::log;
   // These take minutes of simulated time, and a third call to one peer rarely shows more than the first two.
   const bool is_long = kind == FaultKind::outage || kind == FaultKind::stall_and_kill ||
-                       kind == FaultKind::rebalance;
+                       kind == FaultKind::rebalance || kind == FaultKind::hang;
   const auto is_alike = [&own](const Step& each) {
     return each.program == own.program && each.peer == own.peer && each.kind == own.kind;
   };
-  if (is_long && std::count_if(steps_.data(), &own, is_alike) >= 2) return false;
+  const auto earlier = std::count_if(steps_.data(), &own, is_alike);
+  if (is_long && earlier >= 2) return false;
   switch (kind) {
     case FaultKind::error:
     case FaultKind::lost_reply:
@@ -91,6 +141,10 @@ bool Attacks::applies(std::size_t step, FaultKind kind) const {
       return own.is_write() && follows(step, Step::Kind::fetch);
     case FaultKind::rebalance:
       return has_peer && follows(step, Step::Kind::fetch) && session_timeouts_.at(own.program) > 0s;
+    case FaultKind::failover:
+      return earlier == 0 && (own.kind == Step::Kind::sql || !own.broker.empty());
+    case FaultKind::hang:
+      return own.kind == Step::Kind::call;
     default:
       return true;
   }
@@ -101,10 +155,8 @@ std::vector<StepFault> Attacks::single_faults() const {
   for (std::size_t step = 0; step < steps_.size(); ++step) {
     for (std::size_t number = 0; number < fault_names.size(); ++number) {
       const auto kind = static_cast<FaultKind>(number);
-      // Up to the fault, the run is the reference run to the nanosecond.
-      const auto at =
-          (kind == FaultKind::lost_reply ? steps_[step].last_at : steps_[step].at) - 1ns;
-      if (applies(step, kind)) faults.push_back({step, kind, sim::AtInstant{at}});
+      if (applies(step, kind))
+        faults.push_back({step, kind, sim::AtInstant{instant_of(steps_[step], kind)}});
     }
   }
   return faults;
@@ -160,8 +212,34 @@ Duration Attacks::add(const StepFault& fault, sim::FaultPlan& plan) const {
     case FaultKind::rebalance:
       begin(sim::Pause{step.node, session_timeouts_.at(step.program) + 5s});
       return session_timeouts_.at(step.program) + 5s;
+    case FaultKind::failover:
+      return add_failover(fault, plan);
+    case FaultKind::hang:
+      plan.steps.push_back(delay_of(step, step.at, 1h));
+      return 1s;
   }
   return {};
+}
+
+Duration Attacks::add_failover(const StepFault& fault, sim::FaultPlan& plan) const {
+  const auto& step = steps_[fault.step];
+  const int first = sim::next_number(plan);
+  if (step.kind == Step::Kind::sql && contains(replicated_, step.peer)) {
+    plan.steps.push_back({fault.trigger, sim::Invoke{"failover", step.peer}});
+    return database_absence;
+  }
+  if (step.kind == Step::Kind::sql) {
+    plan.steps.push_back(
+        {fault.trigger, sim::PowerLoss{.node = step.peer, .fate = sim::PowerFate::lost}});
+    plan.steps.push_back({sim::AfterStep{first, database_absence}, sim::Restart{step.peer}});
+    return database_absence;
+  }
+  // A leader has time to answer acks=1, but its followers get nothing. A coordinator dies at once.
+  const Duration until_crash = step.kind == Step::Kind::produce ? 200ms : 0ms;
+  plan.steps.push_back({fault.trigger, sim::SilentDrop{step.broker, "all broker", broker_absence}});
+  plan.steps.push_back({sim::AfterStep{first, until_crash}, sim::ProcessCrash{step.broker}});
+  plan.steps.push_back({sim::AfterStep{first, broker_absence}, sim::Restart{step.broker}});
+  return broker_absence;
 }
 
 Trial Attacks::trial_with(const StepFault& fault) const {
@@ -175,7 +253,8 @@ Trial Attacks::trial_with(const StepFault& fault) const {
 std::vector<StepFault> Attacks::random_faults(std::uint64_t seed) const {
   auto candidates = single_faults();
   std::erase_if(candidates, [this](const StepFault& each) {
-    return each.kind == FaultKind::outage || steps_[each.step].kind == Step::Kind::sink;
+    return each.kind == FaultKind::outage || each.kind >= FaultKind::failover ||
+           steps_[each.step].is_modelled;
   });
   sim::Random random(seed);
   std::vector<StepFault> faults;
@@ -227,6 +306,16 @@ std::string Attacks::sentence(const StepFault& fault) const {
       return format("{} gets SIGTERM during {}", step.program, what);
     case FaultKind::rebalance:
       return format("{} pauses {} {} until its group rebalances", step.program, when, what);
+    case FaultKind::failover:
+      if (step.kind != Step::Kind::sql)
+        return format("{} crashes during {} of {}, and is down for {} s", step.broker, what,
+                      step.program, broker_absence / 1s);
+      if (contains(replicated_, step.peer))
+        return format("{} fails over to its standby after {} of {}", step.peer, what, step.program);
+      return format("{} loses power after {} of {}, and is down for {} s", step.peer, what,
+                    step.program, database_absence / 1s);
+    case FaultKind::hang:
+      return format("{} never answers {} of {}", step.peer, what, step.program);
   }
   return {};
 }

@@ -4,8 +4,14 @@
 #include <span>
 #include <utility>
 
+#include "app/test/attack_log.h"
 #include "app/test/failed_inputs.h"
+#include "app/test/first_assignment.h"
 #include "app/test/learning/learning.h"
+#include "app/test/races/races.h"
+#include "app/test/retries.h"
+#include "app/test/source/locate.h"
+#include "app/test/unattacked.h"
 #include "reports/deviation_text.h"
 #include "reports/judge/judge.h"
 #include "reports/plain_text.h"
@@ -19,24 +25,18 @@
 namespace logquake::scenario::service_test {
 namespace {
 
-struct Tally {
-  std::int64_t faulty_runs = 0;
-  std::int64_t steps = 0;
-  bool has_parted = false;  // two equal runs had different fingerprints
-};
-
 class InputCampaign {
  public:
-  InputCampaign(Workbench& bench, const LearntInput& learnt, FindingList& findings, Tally& tally,
-                TestResult& result)
-      : bench_(bench),
+  InputCampaign(AttackLog& log, const LearntInput& learnt)
+      : log_(log),
+        bench_(log.bench),
         learnt_(learnt),
         input_(learnt.input),
         reference_(learnt.reference),
-        findings_(findings),
-        tally_(tally),
-        result_(result),
-        tested_(result.inputs.emplace_back()) {
+        findings_(log.findings),
+        result_(log.result),
+        tested_(result_.inputs.emplace_back()) {
+    findings_.begin_input({});
     tested_ = {input_.title(), input_.sample.origin,
                input_.sample.is_request() ? input_.sample.host : "Kafka"};
     for (const auto& effect : input_.effects) {
@@ -51,7 +51,7 @@ class InputCampaign {
     const auto calm = run_calmly();
     if (!holds_without_faults(calm.front())) return;
     if (calm.back().doubt.empty() && calm.front().fingerprint != calm.back().fingerprint) {
-      tally_.has_parted = true;
+      log_.has_parted = true;
       result_.doubts.emplace_back("`run --check-determinism` shows where the runs differ");
       return;
     }
@@ -63,16 +63,25 @@ class InputCampaign {
             input_.may_fail || !input_.update.empty() ? std::nullopt : failure_value_of(input_))
       return doubt_error_path(
           format("with {}={} in {}", value->field, value->found, report::place_text(value->place)));
-    const Attacks attacks(reference_, calm.front().observation);
+    const Attacks attacks(reference_, calm.front().observation,
+                          servers_with_standby(bench_.document()));
+    findings_.begin_input(attacks.steps());
     if (input_.sample.is_command() && input_.sample.topic.empty() && !attacks.steps().empty())
       tested_.receiver = attacks.steps().front().program;
     attack_steps(attacks);
+    for (const auto& part :
+         unattacked_parts(attacks.steps(), calm.front().observation, bench_.document()))
+      add_once(result_.not_checked, part);
     if (input_.update.empty()) {
+      attack_with_retries(log_, attacks, unsure_);
+      attack_first_assignments(log_, attacks, reference_, calm.front().observation);
       const auto place =
           dead_letter_place_of(input_, calm.front().observation, send_malformed(attacks));
       if (place && !input_.may_fail) doubt_error_path("in " + report::place_text(*place));
     }
+    attack_with_races(log_, attacks, reference_, calm.front().observation);
     attack_at_random(attacks, seeds);
+    locate_findings(log_, attacks, reference_);
   }
 
  private:
@@ -142,15 +151,6 @@ class InputCampaign {
     if (trial.plan.accepted.size() > known) run = bench_.run({trial}, "repeating a run").front();
   }
 
-  FaultOutcome record(const TrialResult& run, const Attempt& attempt) {
-    if (!run.is_interrupted) ++tally_.faulty_runs;
-    auto known = result_.findings.size();
-    auto outcome = findings_.record(run, attempt);
-    for (; known < result_.findings.size(); ++known)
-      bench_.announce(format("found: {}: {}", title_of(result_.findings[known]), attempt.fault));
-    return outcome;
-  }
-
   void attack_steps(const Attacks& attacks) {
     for (const auto& step : attacks.steps()) {
       const auto peer = step.kind == Step::Kind::reply ? "client"
@@ -161,7 +161,7 @@ class InputCampaign {
                                   ? TestedStep{peer, step.program, step.title}
                                   : TestedStep{step.program, peer, step.title});
     }
-    tally_.steps += std::ssize(tested_.steps);
+    log_.steps += std::ssize(tested_.steps);
     if (attacks.steps_left_out() > 0)
       result_.not_checked.push_back(
           format("faults at the last {} steps of {}", attacks.steps_left_out(), input_.title()));
@@ -184,7 +184,9 @@ class InputCampaign {
     for (std::size_t at = 0; at < runs.size(); ++at) {
       const auto& fault = faults[at];
       compare_with_control(trials[at], runs[at], false);
-      auto outcome = record(
+      if (!input_.sample.is_record() && leaves_caller_unsure(fault, runs[at]))
+        unsure_.push_back(fault);
+      auto outcome = log_.record(
           runs[at], {trials[at], attacks.sentence(fault), static_cast<std::int64_t>(fault.step) + 1,
                      tested_.steps[fault.step].from,
                      [&](const Deviation& failure) { return cure_for(attacks, fault, failure); }});
@@ -211,19 +213,14 @@ class InputCampaign {
     // A fault that changes nothing: with it, a crash loop is a finding and not a failed start.
     trial.faults.steps.push_back({sim::AtInstant{fetch->at - 1s}, sim::HealNetwork{}});
     auto run = std::move(bench_.run({trial}, fault).front());
-    if (!input_.sample.topic.empty() || run.verdict != report::Verdict::violated) {
-      const auto skip_it = [](const Deviation&) { return Cure::skip_malformed; };
-      tested_.other_runs.push_back(record(run, {.trial = trial, .fault = fault, .cure = skip_it}));
-      return std::move(run.observation);
-    }
-    // Only the project's own code is known to write this topic.
-    TestResult ignored;
-    auto& outcome =
-        tested_.other_runs.emplace_back(FindingList(ignored).record(run, {trial, fault}));
-    outcome.finding = 0;
-    ++tally_.faulty_runs;
-    add_once(result_.remarks, format("if another producer writes a malformed record to {}: {}",
-                                     fetch->topic, outcome.state));
+    const auto skip_it = [](const Deviation&) { return Cure::skip_malformed; };
+    const Attempt attempt{.trial = trial, .fault = fault, .cure = skip_it};
+    // Only the project's own code is known to write any other topic.
+    tested_.other_runs.push_back(
+        input_.sample.topic.empty()
+            ? log_.remark(run, attempt,
+                          "another producer writes a malformed record to " + fetch->topic)
+            : log_.record(run, attempt));
     return std::move(run.observation);
   }
 
@@ -263,20 +260,23 @@ class InputCampaign {
       }
       std::vector<std::string> sentences;
       for (const auto& fault : faults) sentences.push_back(attacks.sentence(fault));
-      tested_.other_runs.push_back(
-          record(runs[at], {trial, format("seed {}, two inputs a second: {}", trial.seed,
-                                          faults.empty() ? "no fault" : joined(sentences, "; "))}));
+      tested_.other_runs.push_back(log_.record(
+          runs[at], {trial,
+                     format("seed {}, two inputs a second: {}", trial.seed,
+                            faults.empty() ? "no fault" : joined(sentences, "; ")),
+                     faults.size() == 1 ? static_cast<std::int64_t>(faults.front().step) + 1 : 0}));
     }
   }
 
+  AttackLog& log_;
   Workbench& bench_;
   const LearntInput& learnt_;
   const Input& input_;
   Trial reference_;
   FindingList& findings_;
-  Tally& tally_;
   TestResult& result_;
   TestedInput& tested_;
+  std::vector<StepFault> unsure_;  // after which a caller would retry
 };
 
 /// The findings are the violations of all runs, so the judge of a run also judges the test.
@@ -294,6 +294,8 @@ std::string harms_text(const std::vector<FindingList::Entry>& findings) {
   for (const auto& each : findings) {
     if (!each.checker.empty()) {
       add_once(others, format("the checker {} fails", each.checker));
+    } else if (each.failure.kind == Deviation::Kind::race) {
+      add_once(others, std::string("there is a race"));
     } else if (each.failure.kind == Deviation::Kind::new_outcome) {
       add_once(others, std::string("an outcome is new"));
     } else {
@@ -304,14 +306,14 @@ std::string harms_text(const std::vector<FindingList::Entry>& findings) {
   return joined(others, "; ");
 }
 
-void conclude(const std::vector<FindingList::Entry>& findings, const Tally& tally,
-              TestResult& result) {
+void conclude(const std::vector<FindingList::Entry>& findings, const AttackLog& log) {
+  auto& result = log.result;
   using enum report::Verdict;
-  const auto effort = tally.faulty_runs == 0 ? "the run without faults"
-                                             : format("{} with faults, over {}",
-                                                      report::counted(tally.faulty_runs, "run"),
-                                                      report::counted(tally.steps, "step"));
-  result.verdict = tally.has_parted ? nondeterministic : verdict_of(result);
+  const auto effort = log.faulty_runs == 0 ? "the run without faults"
+                                           : format("{} with faults, over {}",
+                                                    report::counted(log.faulty_runs, "run"),
+                                                    report::counted(log.steps, "step"));
+  result.verdict = log.has_parted ? nondeterministic : verdict_of(result);
   if (result.verdict == nondeterministic) {
     result.reason = "two runs without faults differed";
   } else if (result.verdict == violated) {
@@ -330,12 +332,11 @@ void conclude(const std::vector<FindingList::Entry>& findings, const Tally& tall
 std::vector<FindingList::Entry> run_campaign(Workbench& bench,
                                              const std::vector<LearntInput>& inputs,
                                              SeedRange seeds, TestResult& result) {
-  FindingList findings(result);
-  Tally tally;
-  for (const auto& input : inputs) InputCampaign(bench, input, findings, tally, result).run(seeds);
+  AttackLog log(bench, result);
+  for (const auto& input : inputs) InputCampaign(log, input).run(seeds);
   result.runs = bench.runs();
-  conclude(findings.entries(), tally, result);
-  return findings.entries();
+  conclude(log.findings.entries(), log);
+  return log.findings.entries();
 }
 
 }  // namespace logquake::scenario::service_test

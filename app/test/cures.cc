@@ -13,6 +13,7 @@ Cure general_cure(const Deviation& failure) {
   if (failure.kind == duplicated)
     return std::ranges::any_of(failure.differences, is_in_store) ? Cure::exactly_once
                                                                  : Cure::idempotency_key;
+  if (failure.kind == race) return Cure::lock;
   if (failure.kind == stuck) return Cure::reconnect;
   if (failure.kind == new_outcome) return Cure::no_fallback;
   if (failure.is_diverted()) return Cure::retry_until_known;
@@ -24,12 +25,21 @@ Cure cure_for(const Attacks& attacks, const StepFault& fault, const Deviation& f
   using Reason = report::Difference::Reason;
   const auto& steps = attacks.steps();
   const auto& step = steps[fault.step];
-  if (step.kind == sink && failure.kind == Deviation::Kind::duplicated) return Cure::upsert_sink;
+  if (failure.kind == Deviation::Kind::duplicated) {
+    const auto* writer = writer_of(failure.differences.front().place, steps);
+    if (writer != nullptr && writer->is_modelled && writer->kind == sql) return Cure::upsert_sink;
+    return step.kind == stream ? Cure::exactly_once : general_cure(failure);
+  }
+  if (step.is_modelled && step.kind == sql) return Cure::retry_connector;
+  if (fault.kind == FaultKind::failover && !failure.lost_by.empty())
+    return step.kind == sql ? Cure::durable_commit : Cure::acks_all;
+  if (fault.kind == FaultKind::hang && failure.kind == Deviation::Kind::stuck)
+    return Cure::set_timeout;
   if (failure.kind != Deviation::Kind::lost || failure.is_diverted()) return general_cure(failure);
   if (failure.has(Reason::gone)) return Cure::keep_data;
   const bool has_written = attacks.follows(fault.step, sql) || attacks.follows(fault.step, store);
   const bool is_error = fault.kind == FaultKind::error || fault.kind == FaultKind::outage ||
-                        fault.kind == FaultKind::lost_reply;
+                        fault.kind == FaultKind::lost_reply || fault.kind >= FaultKind::failover;
   if (!attacks.follows(fault.step, fetch)) {
     const auto is_own_send = [&step](const Step& each) {
       return each.kind == produce && each.program == step.program;
@@ -102,6 +112,28 @@ std::string text_of(Cure cure) {
       return "retry until the step succeeds; a call that failed may still have been executed";
     case Cure::no_fallback:
       return "if this is a fallback after an error, retry instead";
+    case Cure::honour_key:
+      return "store the request's key under a unique constraint, in one transaction with the "
+             "change, and answer a retry from that row";
+    case Cure::lock:
+      return "check and write in one statement, or lock the row first (SELECT ... FOR UPDATE), or "
+             "let a unique constraint or a version column refuse the second write";
+    case Cure::claim_rows:
+      return "let one copy claim the work, as with FOR UPDATE SKIP LOCKED until it is done; if the "
+             "program never runs twice, write copies = 1 in its [[program]]";
+    case Cure::acks_all:
+      return "send with acks=all, so that the next leader has every acknowledged record";
+    case Cure::durable_commit:
+      return "let a commit wait for its sync, as with synchronous_commit=on, "
+             "innodb_flush_log_at_trx_commit=1 and sync_binlog=1";
+    case Cure::set_timeout:
+      return "give the call a timeout, and retry it";
+    case Cure::retry_connector:
+      return "a failed task waits for an operator: raise the connector's max.retries and "
+             "retry.backoff.ms, or restart failed tasks automatically";
+    case Cure::earliest_at_first:
+      return "set auto.offset.reset=earliest: without a committed offset, the group skips what is "
+             "already in the topic";
   }
   return {};
 }

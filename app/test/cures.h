@@ -28,7 +28,15 @@ enum class Cure : std::uint8_t {
   commit_later,
   start_earliest,
   retry_until_known,
-  no_fallback
+  no_fallback,
+  honour_key,
+  lock,
+  claim_rows,
+  acks_all,
+  durable_commit,
+  set_timeout,
+  retry_connector,
+  earliest_at_first
 };
 
 Cure cure_for(const Attacks& attacks, const StepFault& fault, const Deviation& failure);

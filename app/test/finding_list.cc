@@ -27,17 +27,46 @@ bool is_same_bug(const FindingList::Entry& known, const FindingList::Entry& next
   if (!known.checker.empty() || !next.checker.empty()) return known.checker == next.checker;
   if (known.failure.kind != next.failure.kind) return false;
   const bool is_alike = signature_of(known.failure) == signature_of(next.failure);
-  if (next.failure.kind == Deviation::Kind::duplicated) return is_alike;
+  const bool is_same_step = known.input == next.input && known.step == next.step && next.step > 0;
+  if (next.failure.kind == Deviation::Kind::duplicated) {
+    // A request that is executed again duplicates all that follows it.
+    if (known.cure == Cure::honour_key || next.cure == Cure::honour_key)
+      return known.cure == next.cure && known.input == next.input;
+    return is_alike || is_same_step;
+  }
   if (next.cure == Cure::unknown) return true;
+  if (next.cure == Cure::earliest_at_first || next.cure == Cure::acks_all)
+    return known.cure == next.cure && known.program == next.program;
+  if (next.failure.kind == Deviation::Kind::race)
+    return known.cure == next.cure && known.program == next.program && (is_same_step || is_alike);
   // Each is accepted by itself. But one swallowed error loses whatever comes after it.
   if (next.failure.kind != Deviation::Kind::stuck &&
       (known.failure.is_diverted() || next.failure.is_diverted()))
     return is_alike;
   return known.cure == next.cure && known.program == next.program &&
-         known.failure.input == next.failure.input;
+         (is_alike || known.example.plan.inputs.back().sample.title() ==
+                          next.example.plan.inputs.back().sample.title());
 }
 
 }  // namespace
+
+FindingList::Entry FindingList::entry_of(const Deviation& failure, const Attempt& attempt) const {
+  Entry entry{.failure = failure,
+              .cure = attempt.cure(failure),
+              .program = attempt.program,
+              .example = attempt.trial,
+              .input = result_.inputs.size() - 1,
+              .step = attempt.step};
+  const bool is_surplus =
+      failure.kind == Deviation::Kind::duplicated || failure.kind == Deviation::Kind::race;
+  if (const auto* writer =
+          is_surplus ? writer_of(failure.differences.front().place, steps_) : nullptr;
+      writer != nullptr && (failure.kind == Deviation::Kind::duplicated || attempt.step == 0)) {
+    entry.step = writer - steps_.data() + 1;
+    if (entry.program.empty()) entry.program = writer->program;
+  }
+  return entry;
+}
 
 std::int64_t FindingList::number_of(const Entry& failure) const {
   const auto found = std::ranges::find_if(
@@ -48,7 +77,7 @@ std::int64_t FindingList::number_of(const Entry& failure) const {
 bool FindingList::has_new_harm(const TrialResult& run) const {
   return (!run.checker.empty() && number_of({.checker = run.checker}) == 0) ||
          std::ranges::any_of(run.deviations, [this](const Deviation& each) {
-           return each.is_failure() && number_of({each}) == 0;
+           return each.is_failure() && number_of(entry_of(each, {})) == 0;
          });
 }
 
@@ -58,9 +87,16 @@ std::int64_t FindingList::add(Entry failure, const std::string& state, const Att
     const auto at = static_cast<std::size_t>(number) - 1;
     if (result_.findings[at].fault != attempt.fault)
       add_once(result_.findings[at].other_faults, attempt.fault);
+    // One write may duplicate several places, and the finding names each.
+    const bool adds_place = deviation.kind == Deviation::Kind::duplicated &&
+                            !contains(entries_[at].places, deviation.differences.front().place);
+    if (adds_place) {
+      entries_[at].places.push_back(deviation.differences.front().place);
+      result_.findings[at].state += ", and " + state;
+    }
     // Another input may have the same outcome. A different one must be seen before it is accepted.
     if (!entries_[at].acceptances.empty() &&
-        signature_of(entries_[at].failure) == signature_of(deviation)) {
+        (adds_place || signature_of(entries_[at].failure) == signature_of(deviation))) {
       for (const auto& each : effects::acceptances_of(deviation))
         add_once(entries_[at].acceptances, each);
     }
@@ -72,19 +108,23 @@ std::int64_t FindingList::add(Entry failure, const std::string& state, const Att
                       .step = attempt.step,
                       .fault = attempt.fault,
                       .state = state,
-                      .program = attempt.program};
+                      .program = attempt.program,
+                      .interleaving = attempt.interleaving};
   if (failure.checker.empty()) {
     finding.harm = name_of(deviation.kind);
     finding.checker = report::effects_checker;
-    if (!deviation.differences.empty())
-      finding.place = report::place_text(deviation.differences.front().place);
+    if (!deviation.differences.empty()) {
+      failure.places = {deviation.differences.front().place};
+      finding.place = report::place_text(failure.places.front());
+    }
+    if (!deviation.lost_by.empty())
+      finding.state += format("; a server lost it ({})", deviation.lost_by);
     finding.cure = text_of(failure.cure == Cure::unknown ? general_cure(deviation) : failure.cure);
     if (failure.cure != Cure::learn_again) failure.acceptances = effects::acceptances_of(deviation);
   } else if (failure.cure == Cure::skip_malformed) {
     finding.cure = text_of(failure.cure);
   }
   result_.findings.push_back(std::move(finding));
-  failure.example = attempt.trial;
   entries_.push_back(std::move(failure));
   return std::ssize(entries_);
 }
@@ -103,12 +143,13 @@ FaultOutcome FindingList::record(const TrialResult& run, const Attempt& attempt)
       continue;
     last = &each;
     const auto state = report::state_text(each);
-    note(name_of(each.kind), state,
-         add({each, "", attempt.cure(each), attempt.program}, state, attempt));
+    note(name_of(each.kind), state, add(entry_of(each, attempt), state, attempt));
   }
-  if (!run.checker.empty())
-    note("violated", run.violation,
-         add({.checker = run.checker, .cure = attempt.cure({})}, run.violation, attempt));
+  if (!run.checker.empty()) {
+    auto entry = entry_of({}, attempt);
+    entry.checker = run.checker;
+    note("violated", run.violation, add(std::move(entry), run.violation, attempt));
+  }
   if (!has_outcome && !run.doubt.empty()) {
     if (doubted_.insert(run.doubt).second)
       result_.doubts.push_back(run.is_interrupted ? run.doubt

@@ -10,6 +10,21 @@
 
 namespace logquake::scenario::service_test {
 
+struct SourceLine {
+  std::string file{};  // relative to the current folder, if it is in there; empty: not known
+  std::int64_t line = 0;
+  LOGQUAKE_FIELDS(file, line);
+
+  bool operator==(const SourceLine&) const = default;
+};
+
+struct RaceStep {
+  bool is_second = false;  // of the second input, or of the other copy
+  std::string node{};
+  std::string title{};
+  LOGQUAKE_FIELDS(is_second, node, title);
+};
+
 struct TestFinding {
   std::string harm{};  // the name of a deviation's kind, or "violated"
   std::string checker{};
@@ -24,8 +39,12 @@ struct TestFinding {
   std::string replay{};
   std::string accept{};      // the command, where the outcome may be intended
   std::string acceptance{};  // the TOML that it adds
+  SourceLine source{};
+  std::string source_step{};        // the title of the step whose line that is
+  std::vector<std::string> code{};  // the lines around it, each with its number
+  std::vector<RaceStep> interleaving{};
   LOGQUAKE_FIELDS(harm, checker, input, place, step, fault, state, cure, program, other_faults,
-                  replay, accept, acceptance);
+                  replay, accept, acceptance, source, source_step, code, interleaving);
 };
 
 struct FaultOutcome {
@@ -41,7 +60,8 @@ struct TestedStep {
   std::string to{};
   std::string title{};
   std::vector<FaultOutcome> faults{};
-  LOGQUAKE_FIELDS(from, to, title, faults);
+  SourceLine source{};
+  LOGQUAKE_FIELDS(from, to, title, faults, source);
 };
 
 struct TestedInput {
@@ -50,7 +70,8 @@ struct TestedInput {
   std::string receiver{};  // a program, or "Kafka"
   std::vector<std::string> effects{};
   std::vector<TestedStep> steps{};
-  std::vector<FaultOutcome> other_runs{};  // malformed records and random seeds
+  std::vector<FaultOutcome>
+      other_runs{};  // retries, races, malformed records, random seeds and so on
   LOGQUAKE_FIELDS(title, origin, receiver, effects, steps, other_runs);
 };
 
@@ -80,6 +101,8 @@ std::string title_of(const TestFinding& finding);
 std::string text_of(const TestResult& result, std::size_t columns, bool is_full);
 std::string json_of(const TestResult& result);
 std::string html_of(const TestResult& result);
+/// SARIF 2.1.0, for code scanning.
+std::string sarif_of(const TestResult& result);
 /// For JUnit, Markdown and annotations: a case for each input.
 report::CampaignSummary summary_of(const TestResult& result);
 

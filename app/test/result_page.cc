@@ -19,8 +19,11 @@ using report::html_escaped;
 constexpr std::string_view test_style = R"css(
 .finding { margin:.8rem 0; border-left:6px solid var(--bad); } .finding p { max-width:none; overflow-wrap:anywhere; }
 .finding .again { margin-top:.5rem; } pre { white-space:pre-wrap; overflow-wrap:anywhere; } li { overflow-wrap:anywhere; }
-.sequence { min-width:56rem; table-layout:fixed; } .sequence th, .sequence td { padding:0 .15rem; border:0; text-align:center; vertical-align:middle; overflow-wrap:normal; }
-.sequence thead th { width:4.9rem; } .sequence thead th:first-child { width:auto; }
+.code { margin:.5rem 0; padding:.4rem 0; border:1px solid var(--line); border-radius:6px; white-space:pre; overflow-x:auto; }
+.code span, .code mark { display:block; padding:0 .6rem; } .code mark { background:none; color:var(--bad); font-weight:700; }
+.race { max-width:44rem; margin:.5rem 0; table-layout:fixed; } .race th, .race td { text-align:left; white-space:normal; overflow-wrap:anywhere; }
+.sequence { min-width:64rem; table-layout:fixed; } .sequence th, .sequence td { padding:0 .15rem; border:0; text-align:center; vertical-align:middle; overflow-wrap:normal; }
+.sequence thead th { width:4.4rem; } .sequence thead th:first-child { width:auto; }
 .lanes { display:grid; grid-template-columns:repeat(calc(2 * var(--lanes)),minmax(0,1fr)); }
 thead .lanes b { grid-column:span 2; margin:0 .2rem; padding:.3rem .1rem; border:2px solid var(--accent); border-radius:6px; color:var(--ink); overflow-wrap:anywhere; }
 tbody .lanes { padding:.5rem 0; background:linear-gradient(90deg,transparent calc(50% - 1px),var(--line) 0 calc(50% + 1px),transparent 0) 0 0/calc(100% / var(--lanes)) 100%; }
@@ -69,12 +72,17 @@ std::string diagram_html(const TestedInput& input) {
     const auto to = line_of(step.to);
     const int width = from == to ? 1 : 0;
     html += format(
-        R"(<tr><th scope="row"><div class="lanes"><div class="arrow{}" style="grid-column:{}/{}" title="{} to {}">{}{}</div></div></th>)",
+        R"(<tr><th scope="row"><div class="lanes"><div class="arrow{}" style="grid-column:{}/{}" title="{} to {}">{}{}{}</div></div></th>)",
         from == to  ? " own"
         : from > to ? " back"
                     : "",
         std::min(from, to) - width, std::max(from, to) + width, html_escaped(step.from),
-        html_escaped(step.to), number > 0 ? format("{}. ", number) : "", html_escaped(step.title));
+        html_escaped(step.to), number > 0 ? format("{}. ", number) : "", html_escaped(step.title),
+        step.source.file.empty()
+            ? ""
+            : format(R"(<br><span class="soft">{}:{}</span>)",
+                     html_escaped(step.source.file.substr(step.source.file.rfind('/') + 1)),
+                     step.source.line));
     ++number;
     for (const auto* name : fault_names) {
       const auto run = std::ranges::find(step.faults, name, &FaultOutcome::fault);
@@ -87,16 +95,42 @@ std::string diagram_html(const TestedInput& input) {
          "step.</p>\n";
 }
 
+std::string code_html(const TestFinding& finding) {
+  if (finding.source.file.empty()) return {};
+  std::string lines;
+  for (const auto& line : finding.code) {
+    const bool is_it = config::captured(line, R"(^ *(\d+))") == std::to_string(finding.source.line);
+    lines += format("<{0}>{1}</{0}>", is_it ? "mark" : "span", html_escaped(line));
+  }
+  return format(
+      R"(<p><b>At:</b> <code>{}:{}</code>, {}</p><pre class="code" tabindex="0">{}</pre>)",
+      html_escaped(finding.source.file), finding.source.line, html_escaped(finding.source_step),
+      lines);
+}
+
+std::string interleaving_html(const std::vector<RaceStep>& steps) {
+  std::string rows;
+  for (const auto& step : steps) {
+    const auto cell = format("<b>{}</b> {}", html_escaped(step.node), html_escaped(step.title));
+    rows += format("<tr><td>{}</td><td>{}</td></tr>", step.is_second ? "" : cell,
+                   step.is_second ? cell : "");
+  }
+  if (rows.empty()) return {};
+  return format(
+      R"(<table class="race"><thead><tr><th>First</th><th>Second</th></tr></thead><tbody>{}</tbody></table>)",
+      rows);
+}
+
 std::string finding_html(const TestFinding& finding, std::size_t number) {
   const auto others =
       list_html(format("<details><summary>{} with this result</summary>",
                        report::counted(std::ssize(finding.other_faults), "other fault")),
                 finding.other_faults);
   return format(
-      R"(<section class="card finding" id="finding-{}"><h3>{}. {}</h3><p><b>Fault{}:</b> {}</p><p><b>State:</b> {}</p>{}{}<code class="again">{}</code>{}</section>)",
+      R"(<section class="card finding" id="finding-{}"><h3>{}. {}</h3><p><b>Fault{}:</b> {}</p><p><b>State:</b> {}</p>{}{}{}<code class="again">{}</code>{}</section>)",
       number, number, html_escaped(title_of(finding)),
       finding.step > 0 ? format(" at step {}", finding.step) : "", html_escaped(finding.fault),
-      html_escaped(finding.state),
+      html_escaped(finding.state), interleaving_html(finding.interleaving) + code_html(finding),
       finding.cure.empty() ? ""
                            : format("<p><b>Usual cure:</b> {}</p>", html_escaped(finding.cure)),
       others.empty() ? "" : others + "</details>", html_escaped(finding.replay),

@@ -19,6 +19,11 @@ std::string one_line(const std::string& doubt) {
   return report::readable(config::replaced(doubt, "\n", "; "));
 }
 
+/// As editors and terminals link it.
+std::string location_of(const TestFinding& finding) {
+  return format("{}:{} ({})", finding.source.file, finding.source.line, finding.source_step);
+}
+
 class Screen {
  public:
   Screen(std::size_t columns, std::size_t most) : columns_(columns), most_(most) {}
@@ -58,6 +63,7 @@ class Screen {
       add(format("{}. ", at + 1),
           format("{}: {}{}", title_of(each), each.fault, at < most_ ? more : ""));
       if (at >= most_) continue;
+      if (!each.source.file.empty()) text += format("   at:     {}\n", location_of(each));
       add("   state:  ", each.state);
       if (!each.cure.empty()) add("   cure:   ", each.cure);
       text += format("   replay: {}\n", each.replay);
@@ -130,10 +136,12 @@ report::CampaignSummary summary_of(const TestResult& result) {
     const auto message =
         format("{}: {}: {}", each.checker == report::effects_checker ? each.harm : each.checker,
                each.fault, each.state);
-    auto story = each.cure.empty() ? "" : format("cure: {}\n", each.cure);
+    auto story = each.source.file.empty() ? "" : format("at: {}\n", location_of(each));
+    if (!each.cure.empty()) story += format("cure: {}\n", each.cure);
     if (!each.accept.empty()) story += format("if it is intended: {}\n", each.accept);
     own.failures.push_back({each.input, message, report::Verdict::violated,
-                            std::ssize(each.other_faults) + 1, 1, message, story, each.replay});
+                            std::ssize(each.other_faults) + 1, 1, message, story, each.replay,
+                            each.source.file, each.source.line});
   }
   if (result.findings.empty() && result.verdict != report::Verdict::passed)
     own.failures.push_back({"verdict", result.headline, result.verdict, 1, 1, result.headline,

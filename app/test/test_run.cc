@@ -134,6 +134,7 @@ int publish(const TestResult& result, std::vector<NamedFile> files, const Destin
   const auto json = json_of(result);
   files.insert(files.end(), {{"test.json", json},
                              {"test.html", html_of(result)},
+                             {"test.sarif", sarif_of(result)},
                              {"junit.xml", report::junit_report(summary)},
                              {"summary.md", report::markdown_summary(summary)}});
   if (const auto kept = write_directory(destination.path(), files); !kept)
@@ -205,9 +206,7 @@ int test_with(Workbench& bench, TestResult result, const std::vector<Sample>& sa
   }
   if (!inputs.empty())
     result.not_checked.emplace_back(
-        document.find("connector") != nullptr
-            ? "crashes of brokers, databases and source connectors: `hunt` and `advise` try those"
-            : "crashes of brokers and databases: `hunt` and `advise` try those");
+        "the loss of several servers, and disk faults: `hunt` and `advise` try those");
   auto masking = masking_of(bench, *given);
   result.io(masking);
   std::vector<NamedFile> files;

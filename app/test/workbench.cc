@@ -102,6 +102,7 @@ Value Workbench::document_of(const Trial& trial, Problems& problems) const {
   effects::apply_effects_file(own, document, problems);
   resolve_program_paths(document, scenario_.asked_for);
   std::ranges::for_each(document.find("program")->elements(), add_speed_defaults);
+  if (trial.adapt) trial.adapt(document);
   document.set("length", Value::of_text(logquake::to_text(trial.length)));
   document.set("strategy", Value::of_text(trial.strategy));
   if (aligns_start_ups(trial)) align_start_ups(document, trial.restart_slot);

@@ -117,11 +117,17 @@ constexpr std::string_view test_schema = R"json({
         "steps": {"type": "array", "items": {
           "type": "object", "required": ["from", "to", "title", "faults"],
           "properties": {"from": {"type": "string"}, "to": {"type": "string"}, "title": {"type": "string"},
-            "faults": {"$ref": "#/$defs/runs"}}}}}}},
+            "source": {"$ref": "#/$defs/source"}, "faults": {"$ref": "#/$defs/runs"}}}}}}},
     "findings": {"type": "array", "items": {
       "type": "object",
       "required": ["harm", "input", "place", "step", "fault", "state", "cure", "program", "other_faults", "replay"],
-      "properties": {"harm": {"enum": ["lost", "half done", "duplicated", "stuck", "new outcome", "violated"]},
+      "properties": {"harm": {"enum": ["lost", "half done", "duplicated", "stuck", "new outcome", "race", "violated"]},
+        "source": {"$ref": "#/$defs/source"},
+        "source_step": {"type": "string", "description": "the step whose line that is"},
+        "code": {"$ref": "#/$defs/texts", "description": "the numbered lines around it"},
+        "interleaving": {"type": "array", "description": "of a race: the steps of both inputs, in their order", "items": {
+          "type": "object", "required": ["is_second", "node", "title"],
+          "properties": {"is_second": {"type": "boolean"}, "node": {"type": "string"}, "title": {"type": "string"}}}},
         "checker": {"type": "string", "description": "effects, or the other checker that is violated"},
         "accept": {"type": "string", "description": "the command that accepts this outcome; empty if none is suggested"},
         "acceptance": {"type": "string", "description": "the TOML that --accept adds to the effects file"},
@@ -133,11 +139,13 @@ constexpr std::string_view test_schema = R"json({
   },
   "$defs": {
     "texts": {"type": "array", "items": {"type": "string"}},
+    "source": {"type": "object", "required": ["file", "line"], "description": "an empty file: not known",
+      "properties": {"file": {"type": "string"}, "line": {"type": "integer"}}},
     "runs": {"type": "array", "items": {
       "type": "object", "required": ["fault", "outcome", "state", "finding"],
       "properties": {"fault": {"type": "string"}, "state": {"type": "string"},
         "outcome": {"enum": ["ok", "repeated", "other outcome", "missed", "unknown", "lost", "half done", "duplicated",
-                             "stuck", "new outcome", "violated"]},
+                             "stuck", "new outcome", "race", "violated"]},
         "finding": {"type": "integer", "description": "from 1; 0: none"}}}}
   }
 }

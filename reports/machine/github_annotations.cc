@@ -28,8 +28,9 @@ std::string github_annotations(const CampaignSummary& summary) {
   std::string lines;
   for (const auto& scenario : summary.scenarios) {
     for (const auto& failure : scenario.failures) {
-      const auto file =
-          scenario.file.empty() ? "" : format("file={},", escaped(scenario.file, true));
+      auto file = scenario.file.empty() ? "" : format("file={},", escaped(scenario.file, true));
+      if (!failure.file.empty())
+        file = format("file={},line={},", escaped(failure.file, true), failure.line);
       const auto title = format("{}: {} {} in {} of {} runs", scenario.name, failure.checker,
                                 name_of(failure.verdict), failure.count, scenario.runs);
       lines +=

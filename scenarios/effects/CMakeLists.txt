@@ -6,6 +6,7 @@ logquake_library(effects
     ledger/item_log.cc
     ledger/own_items.cc
     ledger/ownership.cc
+    ledger/race_outcome.cc
     ledger/shared_items.cc
     plan/effect_text.cc
     plan/effects_file.cc
@@ -15,6 +16,7 @@ logquake_library(effects
     plan/printed_error.cc
     plan/values.cc
     system.cc
+    views/call_site_log.cc
     views/program_log.cc
     views/start_log.cc
     workloads/bson.cc

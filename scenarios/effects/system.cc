@@ -41,6 +41,7 @@ class EffectsPart : public Part {
       check(input.sample, root, setup);
       for (const auto& sample : input.preparation) check(sample, root, setup);
     }
+    if (plan_->race) check(plan_->race->second.sample, root, setup);
   }
 
   Stage stage() const override { return Stage::programs; }
@@ -107,6 +108,9 @@ System effects_system() {
                   "any place or field that the effects do not name fails"},
                  {"varied", "true or false", "false",
                   "skips the first marker, and sends some inputs at once"},
+                 {"retries", "true or false", "false", "a request that fails is sent again"},
+                 {"race", "a table", "",
+                  "two overlapping inputs, as a finding of `test` replays them"},
                  text_key("malformed_topic", "",
                           "a topic that gets one record that cannot be parsed")}}},
       .checkers =

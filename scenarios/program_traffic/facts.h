@@ -216,6 +216,7 @@ struct SqlRead {
   std::string program{};
   std::string server{};
   std::int64_t rows = 0;
+  std::int64_t connection = 0;  // see Connected; not hashed
   LOGQUAKE_FIELDS(program, server, rows);
   std::string sentence() const {
     return format("reads {} row{} from {}", rows, rows == 1 ? "" : "s", server);
@@ -230,8 +231,9 @@ struct SqlWritten {
   std::string server{};
   std::string statement{};  // "INSERT"
   std::int64_t rows = 0;
-  std::int64_t error = 0;  // 0: none
-  std::string sqlstate{};  // PostgreSQL has no numbers: this is then shown as `error`
+  std::int64_t error = 0;       // 0: none
+  std::string sqlstate{};       // PostgreSQL has no numbers: this is then shown as `error`
+  std::int64_t connection = 0;  // see Connected; not hashed
 
   template <class Io>
   void io(Io& io) {
@@ -259,6 +261,7 @@ struct SqlCommitted {
   static constexpr sim::Level level = sim::Level::debug;
   std::string program{};
   std::string server{};
+  std::int64_t connection = 0;  // see Connected; not hashed
   LOGQUAKE_FIELDS(program, server);
   std::string sentence() const { return format("has committed a transaction on {}", server); }
 };

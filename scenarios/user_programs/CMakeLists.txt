@@ -7,6 +7,7 @@ logquake_library(user_programs
     plan/program_obstacle.cc
     plan/program_paths.cc
     plan/program_reader.cc
+    plan/request_delay.cc
     program_keys.cc
     stubs/smtp_session.cc
     stubs/stub_memory.cc
@@ -43,6 +44,7 @@ logquake_test(user_programs
   SOURCES
     plan/program_obstacle_test.cc
     plan/program_reader_test.cc
+    plan/request_delay_test.cc
     stubs/smtp_session_test.cc
     stubs/stub_memory_test.cc
     world/keepalive_test.cc

@@ -1,6 +1,7 @@
 #include "scenarios/user_programs/system.h"
 
 #include <algorithm>
+#include <array>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -12,12 +13,17 @@
 #include "scenarios/user_programs/facts.h"
 #include "scenarios/user_programs/plan/program_paths.h"
 #include "scenarios/user_programs/plan/program_reader.h"
+#include "scenarios/user_programs/plan/request_delay.h"
 #include "scenarios/user_programs/world/programs_world.h"
+#include "sim/base/contains.h"
 #include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
 
 namespace {
+
+constexpr auto program_actions =
+    std::to_array<std::string_view>({"stop-program", "dump-threads", "delay-request"});
 
 bool names_schema_registry(const Value& value) {
   return value.text() == connect::registry_node ||
@@ -53,13 +59,13 @@ class ProgramsPart : public Part {
     for (const auto& fault : faults == nullptr ? std::vector<Value>() : faults->elements()) {
       const auto* invoke = fault.find("invoke");
       const auto* action = invoke == nullptr ? nullptr : invoke->find("action");
-      if (action == nullptr || action->text() != "stop-program") continue;
+      if (action == nullptr || !contains(program_actions, action->text())) continue;
       const auto* argument = invoke->find("argument");
       FaultTargets targets;
       add_targets(targets);
       const auto why =
           targets.argument_problem(action->text(), argument == nullptr ? "" : argument->text());
-      if (!why.empty()) problems.add(invoke->place, "stop-program: " + why);
+      if (!why.empty()) problems.add(invoke->place, format("{}: {}", action->text(), why));
     }
   }
 
@@ -101,14 +107,19 @@ class ProgramsPart : public Part {
       targets.moments.insert(targets.moments.end(), events.begin(), events.end());
       if (!events.empty()) targets.attacks.push_back(kill_at(std::move(events)));
     }
-    targets.actions.emplace_back("stop-program");
+    for (const auto action : program_actions) targets.actions.emplace_back(action);
     targets.argument_problem = [names, others = targets.argument_problem](
                                    std::string_view action,
                                    std::string_view argument) -> std::string {
-      if (action != "stop-program") return others ? others(action, argument) : "";
-      if (std::ranges::find(names, argument) != names.end()) return {};
-      return format("no [[program]] or copy is called \"{}\"{}", argument,
-                    suggestion(argument, names));
+      if (!contains(program_actions, action)) return others ? others(action, argument) : "";
+      std::string name(argument);
+      if (action == "delay-request") {
+        const auto delay = read_request_delay(argument);
+        if (!delay) return format(R"(expected "COPY [to=NODE] for=2s", found "{}")", argument);
+        name = delay->machine;
+      }
+      if (contains(names, name)) return {};
+      return format("no [[program]] or copy is called \"{}\"{}", name, suggestion(name, names));
     };
   }
 
@@ -177,7 +188,13 @@ System programs_system() {
       .actions =
           {{"stop-program",
             "argument: a [[program]] or one copy, \"billing-1\"; sends SIGTERM, then SIGKILL after "
-            "stop_grace, and restarts it"}},
+            "stop_grace, and restarts it"},
+           {"dump-threads",
+            "argument: likewise; sends SIGQUIT, on which Go and Java print their stacks"},
+           {"delay-request",
+            "argument: \"billing-1 to=database-1 for=2s\"; that copy's next request waits, even "
+            "past "
+            "healing, while its other connections work"}},
       .shrinkable = {{"program.*.copies"}},
       .facts = sim::shapes_of<ProgramFacts>,
       .import_configuration = [](Value& document, Problems& problems) {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "scenarios/effects/ledger/acceptance.h"
+#include "scenarios/effects/ledger/race_outcome.h"
 #include "scenarios/effects/ledger/shared_items.h"
 #include "scenarios/effects/plan/failure_words.h"
 #include "sim/base/contains.h"
@@ -149,7 +150,9 @@ class Comparison {
 }  // namespace
 
 std::vector<Deviation> deviations_of(const EffectsPlan& plan, const Observation& observation) {
-  return Comparison(plan, observation).found();
+  if (!plan.race) return Comparison(plan, observation).found();
+  const auto deviation = race_deviation(plan, race_outcome_of(plan, observation));
+  return deviation ? std::vector{*deviation} : std::vector<Deviation>();
 }
 
 }  // namespace logquake::scenario::effects

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -27,6 +28,7 @@ struct Input {
   /// Sent with each input's marker, in this order. All inputs are prepared before the first is sent,
   /// so that no fault of a test can hit a preparation.
   std::vector<Sample> preparation{};
+  std::optional<bool> is_safe_to_retry{};  // nothing: if it has an idempotency key
 
   std::string title() const {
     return update.empty() ? sample.title() : sample.title() + " and its update";
@@ -48,6 +50,29 @@ struct Acceptance {
   bool operator==(const Acceptance&) const = default;
 };
 
+/// How two inputs have ended, without what varies by itself.
+struct RaceOutcome {
+  bool acknowledges_first = false;
+  bool acknowledges_second = false;
+  /// Each is `count` items `with` these values. With a count of zero it is the shared number `field`,
+  /// and `with` has its "value" or its "change".
+  std::vector<Effect> items{};
+
+  bool operator==(const RaceOutcome&) const = default;
+};
+
+/// Replaces the plan's rounds after the first. The first of its two inputs is the plan's last.
+struct Race {
+  enum class Order : std::uint8_t { first_then_second, second_then_first, first_only, second_only };
+
+  Input second{};
+  bool has_own_marker = false;
+  Order order = Order::first_then_second;
+  Duration overlap{};  // not zero: the second is sent this long after the first, without waiting
+  bool counts_repeats = false;        // a record that may repeat after a fault may not repeat here
+  std::vector<RaceOutcome> serial{};  // the allowed outcomes; none: any
+};
+
 struct EffectsPlan {
   /// None: the programs only start, and their OpenAPI documents are read.
   std::vector<Input> inputs{};
@@ -61,6 +86,8 @@ struct EffectsPlan {
   /// The second run of learning: it skips the first marker, and sends some inputs at once.
   bool is_varied = false;
   std::string directory{};  // in which commands run; absolute in a scenario that has any
+  bool retries = false;     // a request that fails or gets no answer is sent again
+  std::optional<Race> race{};
 };
 
 }  // namespace logquake::scenario::effects

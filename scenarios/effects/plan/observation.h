@@ -86,7 +86,9 @@ struct Step {
     call,
     reply,
     log,
-    sink  // a sink connector has written, and its offsets are not committed yet
+    sink,    // a sink connector has written, and its offsets are not committed yet
+    source,  // likewise a source connector
+    stream   // likewise a [[streams]] application
   };
   Kind kind = Kind::call;
   std::string program{};
@@ -95,8 +97,13 @@ struct Step {
   std::string title{};
   std::string topic{};
   Duration at{};
-  Duration last_at{};  // of its last request, such as COMMIT
-  LOGQUAKE_FIELDS(kind, program, node, peer, title, topic, at, last_at);
+  Duration last_at{};    // of its last request, such as COMMIT
+  Duration done_at{};    // of an SQL transaction: when its commit was answered
+  std::string broker{};  // that a Kafka request went to
+  bool is_modelled =
+      false;  // a connector or a [[streams]] application has taken it, and no program
+  LOGQUAKE_FIELDS(kind, program, node, peer, title, topic, at, last_at, done_at, broker,
+                  is_modelled);
 
   bool is_write() const {
     return kind == Kind::produce || kind == Kind::sql || kind == Kind::store || kind == Kind::call;
@@ -109,6 +116,32 @@ struct StoreUse {
   std::int64_t missed_writes = 0;  // SQL statements that changed no row
   std::string missed_table{};      // of the last one, if its text was seen
   LOGQUAKE_FIELDS(has_store, missed_writes, missed_table);
+};
+
+/// The numbers of the two inputs of a race, which are equal if they have one marker.
+struct RacedInputs {
+  int first = 0;
+  int second = 0;
+  bool is_first_acknowledged = false;
+  bool is_second_acknowledged = false;
+  LOGQUAKE_FIELDS(first, second, is_first_acknowledged, is_second_acknowledged);
+};
+
+/// A stack that a program has printed for `logquake test`, or its next write to a socket.
+struct CallSite {
+  enum class Kind : std::uint8_t {
+    call,       // into any library
+    send,       // of a Kafka record
+    commit,     // of offsets, or of a Kafka transaction
+    store,      // of an entity, which an ORM writes later
+    goroutine,  // in a dump of all stacks
+    bytes       // no stack
+  };
+  Kind kind = Kind::call;
+  std::string node{};
+  Duration at{};
+  std::vector<std::string> frames{};  // "/app/shop.py:41", the innermost first
+  LOGQUAKE_FIELDS(kind, node, at, frames);
 };
 
 struct Observation {
@@ -127,9 +160,17 @@ struct Observation {
   std::vector<Preparation> prepared{};       // in the order of their numbers
   bool has_fault_in_preparation = false;
   std::string failed_setup{};  // why a setup command has failed
+  Fields fetchers{};           // by partition: the node that last began to fetch it
+  std::vector<std::string> replicated_topics{};  // that a follower has appended to
+  /// A group without a committed offset has begun to fetch them behind their first record.
+  std::vector<std::string> skipped_partitions{};
+  std::vector<std::string> postgres_servers{};
+  RacedInputs raced{};
+  std::vector<CallSite> call_sites{};
   LOGQUAKE_FIELDS(sent, first_input, refused, items, steps, programs, missing_topics, tables,
                   own_records, unreadable, stores, key_columns, prepared, has_fault_in_preparation,
-                  failed_setup);
+                  failed_setup, fetchers, replicated_topics, skipped_partitions, postgres_servers,
+                  raced, call_sites);
 
   /// What was there before belongs to no input.
   Duration first_marker() const { return prepared.empty() ? first_input : prepared.front().at; }

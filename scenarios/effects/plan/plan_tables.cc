@@ -29,7 +29,12 @@ const std::vector<std::string>& reason_names() {
   static const std::vector<std::string> names{
       "missing",       "gone",        "too few",    "unfinished", "too many",
       "applied twice", "other value", "extra item", "new place",  "left over",
-      "unowned",       "changed",     "too low",    "too high"};
+      "unowned",       "changed",     "too low",    "too high",   "acknowledged"};
+  return names;
+}
+
+const std::vector<std::string>& order_names() {
+  static const std::vector<std::string> names{"first, second", "second, first", "first", "second"};
   return names;
 }
 
@@ -188,8 +193,25 @@ Input read_input(TableReader& table) {
     table.fail("prepare", "a setup has no preparation: write another setup before it");
   input.tries_malformed = table.boolean("malformed", true);
   input.may_fail = table.boolean("fails", false);
+  if (table.has("safe_to_retry")) input.is_safe_to_retry = table.boolean("safe_to_retry", false);
   for (auto& each : table.tables("effect")) input.effects.push_back(read_effect(each));
   return input;
+}
+
+Race read_race(TableReader& table) {
+  Race race;
+  if (auto second = table.table("second")) race.second = read_input(*second);
+  if (!table.has("second")) table.fail("second", "expected the second input, found none");
+  race.has_own_marker = table.boolean("own_marker", false);
+  race.order = read_choice<Race::Order>(table, "order", order_names());
+  race.overlap = table.duration("overlap", 0s, 0s);
+  race.counts_repeats = table.boolean("repeats_count", false);
+  for (auto& each : table.tables("serial")) {
+    auto& outcome = race.serial.emplace_back(RaceOutcome{
+        each.boolean("first_acknowledged", false), each.boolean("second_acknowledged", false)});
+    for (auto& item : each.tables("effect")) outcome.items.push_back(read_effect(item));
+  }
+  return race;
 }
 
 void put(Value& table, std::string_view key, const std::string& text) {
@@ -257,6 +279,30 @@ Value sample_table(const Sample& sample, const std::string& update) {
   return table;
 }
 
+Value effect_tables(const std::vector<Effect>& effects) {
+  auto list = Value::of_list({});
+  for (const auto& effect : effects) list.elements().push_back(effect_table(effect));
+  return list;
+}
+
+Value race_table(const Race& race) {
+  Value table;
+  table.set("own_marker", Value::of_boolean(race.has_own_marker));
+  put(table, "order", order_names().at(static_cast<std::size_t>(race.order)));
+  put(table, "overlap", logquake::to_text(race.overlap));
+  table.set("repeats_count", Value::of_boolean(race.counts_repeats));
+  table.set("second", to_value(race.second));
+  std::vector<Value> serial;
+  for (const auto& outcome : race.serial) {
+    auto& own = serial.emplace_back();
+    own.set("first_acknowledged", Value::of_boolean(outcome.acknowledges_first));
+    own.set("second_acknowledged", Value::of_boolean(outcome.acknowledges_second));
+    if (!outcome.items.empty()) own.set("effect", effect_tables(outcome.items));
+  }
+  if (!serial.empty()) table.set("serial", Value::of_list(std::move(serial)));
+  return table;
+}
+
 }  // namespace
 
 EffectsPlan read_effects_plan(TableReader& table) {
@@ -270,6 +316,12 @@ EffectsPlan read_effects_plan(TableReader& table) {
   plan.is_strict = table.boolean("strict", false);
   plan.is_varied = table.boolean("varied", false);
   plan.directory = table.text("directory");
+  plan.retries = table.boolean("retries", false);
+  if (auto race = table.table("race")) {
+    plan.race = read_race(*race);
+    if (plan.inputs.empty() || plan.inputs.back().is_setup)
+      table.fail("race", "expected an [[input]] that is no setup, as its first");
+  }
   return plan;
 }
 
@@ -284,12 +336,12 @@ Value to_value(const Input& input) {
   if (input.is_setup) table.set("setup", Value::of_boolean(true));
   if (!input.tries_malformed) table.set("malformed", Value::of_boolean(false));
   if (input.may_fail) table.set("fails", Value::of_boolean(true));
+  if (input.is_safe_to_retry)
+    table.set("safe_to_retry", Value::of_boolean(*input.is_safe_to_retry));
   std::vector<Value> preparation;
   for (const auto& sample : input.preparation) preparation.push_back(sample_table(sample, ""));
   if (!preparation.empty()) table.set("prepare", Value::of_list(std::move(preparation)));
-  std::vector<Value> effects;
-  for (const auto& effect : input.effects) effects.push_back(effect_table(effect));
-  if (!effects.empty()) table.set("effect", Value::of_list(std::move(effects)));
+  if (!input.effects.empty()) table.set("effect", effect_tables(input.effects));
   return table;
 }
 
@@ -302,6 +354,8 @@ Value to_value(const EffectsPlan& plan) {
   if (plan.is_strict) table.set("strict", Value::of_boolean(true));
   if (plan.is_varied) table.set("varied", Value::of_boolean(true));
   put(table, "directory", plan.directory);
+  if (plan.retries) table.set("retries", Value::of_boolean(true));
+  if (plan.race) table.set("race", race_table(*plan.race));
   std::vector<Value> inputs;
   for (const auto& input : plan.inputs) inputs.push_back(to_value(input));
   if (!inputs.empty()) table.set("input", Value::of_list(std::move(inputs)));

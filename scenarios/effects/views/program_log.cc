@@ -4,10 +4,13 @@
 #include <utility>
 
 #include "harness/document/patterns.h"
+#include "models/broker/storage_facts.h"
 #include "models/connect/facts.h"
 #include "models/database/facts.h"
+#include "models/streams/facts.h"
 #include "reports/plain_text.h"
 #include "scenarios/common/nodes.h"
+#include "scenarios/effects/views/call_site_log.h"
 #include "scenarios/effects/views/start_log.h"
 #include "scenarios/program_traffic/facts.h"
 #include "scenarios/user_programs/facts.h"
@@ -17,6 +20,12 @@
 #include "sim/base/text.h"
 
 namespace logquake::scenario::effects {
+
+namespace {
+
+constexpr std::size_t most_steps = 20'000;  // a program may poll for minutes
+
+}  // namespace
 
 ProgramLog::ProgramLog(const std::vector<ProgramPlan>& programs, Observation& observation)
     : observation_(observation) {
@@ -33,17 +42,13 @@ bool ProgramLog::is_tested(std::string_view node) const {
 }
 
 void ProgramLog::on_fact(const sim::TraceEvent& event, Duration at) {
-  const auto change = [&](const char* verb, const auto* row) {
-    if (row != nullptr)
-      add_once(changes_[std::string(event.node_name)],
-               format("{} {}", verb, row->table.substr(row->table.rfind('.') + 1)));
-  };
-  change("INSERT", event.as<database::RowInserted>());
-  change("UPDATE", event.as<database::RowUpdated>());
-  change("DELETE", event.as<database::RowDeleted>());
+  note_rows(event, at);
+  if (const auto* batch = event.as<kafka::BatchAppended>(); batch != nullptr && !batch->as_leader)
+    add_once(observation_.replicated_topics, std::string(topic_part(batch->partition)));
   if (event.node_name == test_client_node) return note_command(event, at);
   const auto program = programs_.find(event.node_name);
-  if (program == programs_.end()) return note_sink(event, at);
+  if (program == programs_.end()) return note_model(event, at);
+  if (at >= observation_.first_input) note_call_site(event, at, observation_.call_sites);
   note_start(event, at, *program->second, is_tested(event.node_name),
              observation_.programs[program->second->name]);
   if (const auto* requested = event.as<TopicRequested>())
@@ -62,35 +67,81 @@ void ProgramLog::on_fact(const sim::TraceEvent& event, Duration at) {
   }
 }
 
+// A server reports the rows of a transaction, and then its commit.
+void ProgramLog::note_rows(const sim::TraceEvent& event, Duration at) {
+  const auto change = [&](const char* verb, const auto* row) {
+    if (row != nullptr)
+      add_once(changes_, format("{} {}", verb, row->table.substr(row->table.rfind('.') + 1)));
+  };
+  change("INSERT", event.as<database::RowInserted>());
+  change("UPDATE", event.as<database::RowUpdated>());
+  change("DELETE", event.as<database::RowDeleted>());
+  if (const auto* commit = event.as<database::TransactionCommitted>()) {
+    const std::string server(event.node_name);
+    if (commit->connection != 0)
+      last_commit_ = {
+          .kind = Step::Kind::sql, .peer = server, .title = joined(changes_), .last_at = at};
+    committed_[{server, commit->connection}] = std::exchange(changes_, {});
+  }
+}
+
 // What a user's command does is no step. But it may be the first to use a store, or to miss a table.
 void ProgramLog::note_command(const sim::TraceEvent& event, Duration at) {
   const std::string name(topic_part(test_client_node));
   if (const auto* sent = event.as<ProgramBytesSent>()) {
     note_bytes(sent->content, event.at,
                {.program = name, .node = test_client_node, .peer = sent->to, .at = at});
-  } else if (const auto* committed = event.as<traffic::SqlCommitted>()) {
-    changes_.erase(committed->server);
   } else if (const auto* rejected = event.as<ProgramRejected>()) {
     observation_.programs[name].errors = {{at, rejected->server, report::readable(rejected->what)}};
   }
 }
 
-// A sink is part of the way of an input, and repeats its writes after a crash as a program does.
-void ProgramLog::note_sink(const sim::TraceEvent& event, Duration at) {
-  const auto* put = event.as<connect::SinkPutCompleted>();
-  if (put == nullptr || put->records == 0 || at < observation_.first_input) return;
-  observation_.steps.push_back({.kind = Step::Kind::sink,
-                                .program = "connector " + put->connector,
-                                .node = std::string(event.node_name),
-                                .peer = "Kafka",
-                                .title = format("OffsetCommit of {}", topic_part(put->partition)),
-                                .at = at + 1ms,
-                                .last_at = at + 1ms});
+// Connectors and Streams applications repeat their writes after a crash, as a program does.
+void ProgramLog::note_model(const sim::TraceEvent& event, Duration at) {
+  const auto add_own = [&](Step step, const std::string& program) {
+    step.program = program;
+    step.node = event.node_name;
+    step.is_modelled = true;
+    if (at >= observation_.first_input && observation_.steps.size() < most_steps)
+      observation_.steps.push_back(std::move(step));
+  };
+  const auto commit = [&](Step::Kind kind, std::string_view topic, Duration delay) {
+    return Step{.kind = kind,
+                .peer = "Kafka",
+                .title = format("OffsetCommit {} {}",
+                                kind == Step::Kind::sink ? "of" : "after writing", topic),
+                .topic = std::string(topic),
+                .at = at + delay,
+                .last_at = at + delay};
+  };
+  if (const auto* begun = event.as<connect::SinkPut>()) {
+    puts_[begun->connector] = at;
+  } else if (const auto* put = event.as<connect::SinkPutCompleted>(); put && put->records > 0) {
+    auto write = last_commit_;
+    write.at = puts_[put->connector];
+    write.done_at = at;
+    if (write.last_at > write.at) add_own(std::move(write), "connector " + put->connector);
+    add_own(commit(Step::Kind::sink, topic_part(put->partition), 1ms),
+            "connector " + put->connector);
+  } else if (const auto* produced = event.as<connect::RecordProduced>()) {
+    add_own(commit(Step::Kind::source, topic_part(produced->partition), 1ms),
+            "connector " + produced->connector);
+  } else if (const auto* emitted = event.as<streams::RecordEmitted>()) {
+    constexpr Duration until_sent = 200ms;  // Streams has linger.ms=100
+    add_own(commit(Step::Kind::stream, emitted->topic, until_sent), emitted->application);
+  }
 }
 
 void ProgramLog::note_kafka(const sim::TraceEvent& event, Step step) {
   step.peer = "Kafka";
-  if (const auto* produce = event.as<traffic::ProduceSent>()) {
+  step.broker = last_brokers_[step.node];
+  if (const auto* started = event.as<traffic::FetchStarted>()) {
+    observation_.fetchers[started->partition] = step.node;
+    if (without_offset_.erase({step.node, started->partition}) > 0 && started->offset > 0)
+      add_once(observation_.skipped_partitions, started->partition);
+  } else if (const auto* known = event.as<traffic::OffsetFetched>()) {
+    if (known->offset < 0) without_offset_.emplace(step.node, known->partition);
+  } else if (const auto* produce = event.as<traffic::ProduceSent>()) {
     step.topic = topic_part(produce->partition);
     add(step, Step::Kind::produce, "Produce to " + step.topic);
   } else if (const auto* fetched = event.as<traffic::Fetched>()) {
@@ -120,21 +171,25 @@ void ProgramLog::note_sql(const sim::TraceEvent& event, Step step) {
                            R"((?i)(?:update|delete\s+from)\s+["`]?(\w[\w.]*))");
       return;
     }
-    auto& session = sessions_[{step.node, written->server}];
-    session.first_write = session.first_write.value_or(session.last_request);
+    first_writes_.try_emplace({written->server, written->connection},
+                              sessions_[{step.node, written->server}].last_request);
   } else if (const auto* read = event.as<traffic::SqlRead>()) {
     const auto& session = sessions_[{step.node, read->server}];
     // A poll that finds nothing is no step of an input.
-    if (session.first_write || (read->rows == 0 && !session.has_marker)) return;
+    if (first_writes_.contains({read->server, read->connection}) ||
+        (read->rows == 0 && !session.has_marker))
+      return;
     step.peer = read->server;
     step.at = step.last_at = session.last_request;
     add(std::move(step), Step::Kind::read, "SELECT");
   } else if (const auto* committed = event.as<traffic::SqlCommitted>()) {
-    auto& session = sessions_[{step.node, committed->server}];
+    const Connection connection(committed->server, committed->connection);
     step.peer = committed->server;
-    step.at = std::exchange(session.first_write, {}).value_or(session.last_request);
-    step.last_at = session.last_request;
-    const auto changes = std::exchange(changes_[committed->server], {});
+    step.done_at = step.at;
+    step.last_at = sessions_[{step.node, committed->server}].last_request;
+    const auto first_write = first_writes_.extract(connection);
+    step.at = first_write ? first_write.mapped() : step.last_at;
+    const auto changes = std::exchange(committed_[connection], {});
     add(std::move(step), Step::Kind::sql, changes.empty() ? "COMMIT" : joined(changes));
   }
 }
@@ -143,7 +198,7 @@ void ProgramLog::note_bytes(std::string_view bytes, Instant now, Step step) {
   if (broker_of_node(step.peer)) {
     // Its trace event comes with the response, which is too late for a fault.
     constexpr std::string_view end_txn_key("\0\x1a", 2);
-    step.peer = "Kafka";
+    last_brokers_[step.node] = std::exchange(step.peer, "Kafka");
     if (bytes.size() > 6 && bytes.starts_with('\0') && bytes.substr(4, 2) == end_txn_key)
       add(std::move(step), Step::Kind::end_transaction, "EndTxn");
     return;
@@ -184,8 +239,7 @@ void ProgramLog::note_bytes(std::string_view bytes, Instant now, Step step) {
 }
 
 void ProgramLog::add(Step step, Step::Kind kind, std::string title) {
-  constexpr std::size_t most = 20'000;  // a program may poll for minutes
-  if (step.at < observation_.first_input || observation_.steps.size() == most ||
+  if (step.at < observation_.first_input || observation_.steps.size() >= most_steps ||
       !is_tested(step.node))
     return;
   step.kind = kind;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -35,12 +36,14 @@ class ProgramLog {
   struct SqlSession {
     Duration last_request{};
     bool has_marker = false;
-    std::optional<Duration> first_write{};
     std::string request_head{};
   };
 
+  using Connection = std::pair<std::string, std::int64_t>;  // a server, and its number there
+
+  void note_rows(const sim::TraceEvent& event, Duration at);
   void note_command(const sim::TraceEvent& event, Duration at);
-  void note_sink(const sim::TraceEvent& event, Duration at);
+  void note_model(const sim::TraceEvent& event, Duration at);
   void note_kafka(const sim::TraceEvent& event, Step step);
   void note_sql(const sim::TraceEvent& event, Step step);
   void note_bytes(std::string_view bytes, Instant now, Step step);
@@ -51,7 +54,13 @@ class ProgramLog {
   std::map<std::string, WatchedStore> stores_;
   std::map<std::string, bool> topics_;  // whether a program creates it
   std::map<std::pair<std::string, std::string>, SqlSession> sessions_;  // by node and server
-  std::map<std::string, std::vector<std::string>> changes_;  // by server, since the last commit
+  std::map<Connection, Duration> first_writes_;                         // of open transactions
+  std::map<Connection, std::vector<std::string>> committed_;  // "INSERT orders", of its last commit
+  std::vector<std::string> changes_;      // of the commit that is being reported
+  Step last_commit_;                      // of any client
+  std::map<std::string, Duration> puts_;  // by sink connector: its last one began
+  std::set<std::pair<std::string, std::string>> without_offset_;  // nodes and partitions
+  Fields last_brokers_;                                           // by node
   std::map<std::pair<std::string, std::string>, std::int64_t>
       uncommitted_;  // by node and partition
 };

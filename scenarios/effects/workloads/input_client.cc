@@ -1,6 +1,7 @@
 #include "scenarios/effects/workloads/input_client.h"
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 
 #include "sim/base/contains.h"
@@ -64,12 +65,14 @@ void InputClient::run() {
     if (std::ssize(observation.sent) + std::ssize(plan.inputs) > most_inputs - kept_for_healing)
       break;
     send_round(plan.is_varied && round % 5 == 0);
+    if (plan.race) break;
     if (round > 1 || plan.malformed_topic.empty()) continue;
     send({.sample = {.topic = plan.malformed_topic, .body = "{\"malformed"}}, -1);
     node_.sleep_for(plan.every);
   }
+  if (plan.race) run_race(*plan.race);
   wait_until([this] { return progress_.is_stopped; }, Duration::max());
-  if (!node_.simulation().injector().struck().empty()) send_after_healing();
+  if (!plan.race && !node_.simulation().injector().struck().empty()) send_after_healing();
   sender_.close_producer();
 }
 
@@ -234,25 +237,85 @@ void InputClient::skip_markers_before(int number) {
     sent.push_back({static_cast<int>(sent.size()) + 1, -1, now(), false, false});
 }
 
-SentInput InputClient::send(const Input& input, int index) {
+void InputClient::run_race(const Race& race) {
   auto& observation = context_.observation;
-  auto& all = observation.sent;
-  SentInput sent{
-      .number = static_cast<int>(all.size()) + 1, .input = index, .at = now(), .is_judged = false};
-  all.push_back(sent);
+  const auto& first = context_.plan.inputs.back();
+  const auto index = static_cast<int>(context_.plan.inputs.size()) - 1;
+  auto& raced = observation.raced;
+  raced.first = static_cast<int>(observation.sent.size()) + 1;
+  raced.second = raced.first + (race.has_own_marker ? 1 : 0);
+  skip_markers_before(raced.second + 1);
+  const auto send_one = [=, this, &race, &raced, &first](bool is_second) {
+    // Records with one key are in one partition.
+    const bool overtakes = is_second && (race.has_own_marker || race.second.sample.key.empty());
+    const int number = is_second ? raced.second : raced.first;
+    auto sent =
+        send(is_second ? race.second : first, index, number,
+             overtakes ? SampleSender::Purpose::second_input : SampleSender::Purpose::input);
+    (is_second ? raced.is_second_acknowledged : raced.is_first_acknowledged) = sent.is_acknowledged;
+    auto& known = context_.observation.sent.at(static_cast<std::size_t>(number) - 1);
+    // Both answers may have ids, by which items belong to the marker.
+    sent.response += "\n" + known.response;
+    sent.is_acknowledged = sent.is_acknowledged || known.is_acknowledged;
+    sent.at = std::min(sent.at, known.at);
+    known = std::move(sent);
+  };
+  using enum Race::Order;
+  const auto is_waiting = std::make_shared<bool>(race.overlap > 0s);
+  if (*is_waiting)
+    node_.spawn("second input", [=, this, &race] {
+      node_.sleep_for(race.overlap);
+      send_one(true);
+      *is_waiting = false;
+    });
+  send_one(race.order == second_then_first || race.order == second_only);
+  if (race.overlap == 0s && race.order <= second_then_first) {
+    node_.sleep_for(context_.plan.every);
+    send_one(race.order == first_then_second);
+  }
+  wait_until([&is_waiting] { return !*is_waiting; }, Duration::max());
+  node_.sleep_for(context_.plan.every);
+}
+
+// As HTTP libraries do: after no answer, a 5xx, a 408 or a 429. Chosen: one minute together.
+Delivery InputClient::send_with_retries(const Sample& sample, int number, const Fields& values,
+                                        SampleSender::Purpose purpose) {
+  auto delivery = sender_.send(sample, number, values, purpose);
+  if (!context_.plan.retries || purpose != SampleSender::Purpose::input) return delivery;
+  for (const Duration pause : {1s, 4s, 15s, 40s}) {
+    const auto status = delivery.status;
+    if (delivery.is_acknowledged || (status / 100 == 4 && status != 408 && status != 429)) break;
+    node_.sleep_for(pause);
+    delivery = sender_.send(sample, number, values, purpose);
+  }
+  return delivery;
+}
+
+SentInput InputClient::send(const Input& input, int index) {
+  auto& all = context_.observation.sent;
+  const int number = static_cast<int>(all.size()) + 1;
+  all.push_back({.number = number, .input = index, .at = now(), .is_judged = false});
+  const auto sent =
+      send(input, index, number,
+           input.is_setup ? SampleSender::Purpose::setup : SampleSender::Purpose::input);
+  return all.back() = sent;
+}
+
+SentInput InputClient::send(const Input& input, int index, int number,
+                            SampleSender::Purpose purpose) {
+  auto& observation = context_.observation;
+  SentInput sent{.number = number, .input = index, .at = now(), .is_judged = false};
   const auto prepared = std::ranges::find(observation.prepared, sent.number, &Preparation::number);
   const bool is_prepared = prepared != observation.prepared.end();
   if (!input.preparation.empty() && (!is_prepared || !prepared->failure.empty())) {
     sent.input = -1;
     if (is_prepared) sent.response = "its preparation fails: " + prepared->failure;
-    return all.back() = sent;
+    return sent;
   }
   const auto send_body = [&](const std::string& body) {
     auto sample = input.sample;
     sample.body = body;
-    return sender_.send(
-        std::move(sample), sent.number, is_prepared ? prepared->values : values_,
-        input.is_setup ? SampleSender::Purpose::setup : SampleSender::Purpose::input);
+    return send_with_retries(sample, number, is_prepared ? prepared->values : values_, purpose);
   };
   auto delivery = send_body(input.sample.body);
   if (!input.update.empty() && delivery.is_acknowledged) {
@@ -269,7 +332,7 @@ SentInput InputClient::send(const Input& input, int index) {
   sent.response = std::move(delivery.response);
   sent.topic = std::move(delivery.topic);
   sent.is_judged = !input.is_setup && index >= 0 && (input.update.empty() || sent.is_acknowledged);
-  return all.back() = sent;
+  return sent;
 }
 
 }  // namespace logquake::scenario::effects

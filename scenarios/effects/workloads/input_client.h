@@ -30,7 +30,12 @@ class InputClient {
   void send_round(bool is_burst);
   void send_after_healing();
   void skip_markers_before(int number);
+  void run_race(const Race& race);
+  /// With the next marker.
   SentInput send(const Input& input, int index);
+  SentInput send(const Input& input, int index, int number, SampleSender::Purpose purpose);
+  Delivery send_with_retries(const Sample& sample, int number, const Fields& values,
+                             SampleSender::Purpose purpose);
 
   sim::Node& node_;
   ClientContext context_;

@@ -74,7 +74,7 @@ Delivery SampleSender::send(Sample sample, int number, const Fields& values, Pur
     return {.response = format("nothing before it has handed on {0}; a command does that by "
                                "printing the line {0}=VALUE",
                                missing)};
-  if (!sample.is_request()) return send_record(sample);
+  if (!sample.is_request()) return send_record(sample, purpose);
   // A Location header that was handed on is a whole URL, or a path.
   if (hands_values_on_)
     sample.path = config::replaced(
@@ -159,7 +159,7 @@ Delivery SampleSender::send_request(const Sample& sample, Purpose purpose) {
   node_.record(HttpAnswered{sample.host, sample.title(),
                             purpose == Purpose::setup ? "" : sample.body, delivery.status,
                             response ? "" : delivery.response});
-  if (!delivery.is_acknowledged || purpose == Purpose::input) return delivery;
+  if (!delivery.is_acknowledged || purpose >= Purpose::input) return delivery;
   for (const auto& [name, source] : sample.values) {
     if (auto value = value_in_answer(source, response->body, response->headers)) {
       delivery.values[name] = *std::move(value);
@@ -184,10 +184,22 @@ Result<Bytes> SampleSender::avro_bytes(const Sample& sample) {
   return Bytes(framed->begin() + framing, framed->end());
 }
 
-Delivery SampleSender::send_record(const Sample& sample) {
+// Preferably one that another copy of the consumer reads.
+std::int32_t SampleSender::partition_beside_first(const std::string& topic) const {
+  const auto& fetchers = context_.observation.fetchers;
+  const auto first = value_in(fetchers, topic + "-0");
+  std::int32_t number = 0;
+  while (fetchers.contains(format("{}-{}", topic, number + 1))) {
+    if (fetchers.at(format("{}-{}", topic, ++number)) != first) break;
+  }
+  return number;
+}
+
+Delivery SampleSender::send_record(const Sample& sample, Purpose purpose) {
   kafka::ProducerRecord record{.topic = sample.topic, .value = to_bytes(sample.body)};
   // One partition keeps updates in order, and puts the later inputs behind one that blocks.
   if (sample.key.empty() || context_.plan.every > 1s) record.partition = 0;
+  if (purpose == Purpose::second_input) record.partition = partition_beside_first(sample.topic);
   if (!sample.key.empty()) record.key = to_bytes(sample.key);
   for (const auto& [name, value] : sample.headers)
     record.headers.push_back({name, to_bytes(value)});
@@ -233,7 +245,7 @@ Delivery SampleSender::run_command(const Sample& sample, int number, const Field
   }
   plan.environment["MARKER"] = marker_of(number);
   // Chosen: twice a request's timeout, and time for a script that waits for its servers.
-  const auto outcome = commands_.run(std::move(plan), purpose == Purpose::input ? 1min : 5min);
+  const auto outcome = commands_.run(std::move(plan), purpose >= Purpose::input ? 1min : 5min);
   // curl exits with 0 after any response, unless it has --fail. An error is still no acknowledgement.
   const bool has_failed = !outcome.failure.empty() || traffic_->status >= 500;
   return {!has_failed, traffic_->status,

@@ -29,10 +29,11 @@ struct Delivery {
   std::string topic{};      // the first that a command has written
 };
 
-/// Must live as long as the node's tasks.
+/// Two tasks may send at once. Must live as long as the node's tasks.
 class SampleSender {
  public:
-  enum class Purpose : std::uint8_t { setup, preparation, input };
+  /// A `second_input` may overtake the one before it, so its record goes to another partition.
+  enum class Purpose : std::uint8_t { setup, preparation, input, second_input };
 
   SampleSender(sim::Node& node, const ClientContext& context);
 
@@ -54,7 +55,8 @@ class SampleSender {
   const ProgramPlan& program_called(const std::string& name) const;
   std::uint16_t port_on(const std::string& machine, const Sample& request) const;
   Delivery send_request(const Sample& sample, Purpose purpose);
-  Delivery send_record(const Sample& sample);
+  Delivery send_record(const Sample& sample, Purpose purpose);
+  std::int32_t partition_beside_first(const std::string& topic) const;
   Result<Bytes> avro_bytes(const Sample& sample);
   Delivery run_command(const Sample& sample, int number, const Fields& values, Purpose purpose);
   void remember_login(const ReceivedResponse& response);

@@ -90,7 +90,7 @@ class EffectsChecker : public Checker {
 
 ledger::Outcome outcome_of(const Deviation& deviation, bool has_settled) {
   using enum ledger::Column;
-  constexpr std::array columns{lost,  stale,   duplicated, pending,
+  constexpr std::array columns{lost,  stale,   duplicated, pending,   stale,
                                stale, pending, removed,    duplicated};  // by Deviation::Kind
   const auto column = columns.at(static_cast<std::size_t>(deviation.kind));
   const auto text = report::state_text(deviation);
@@ -102,6 +102,8 @@ ledger::Outcome outcome_of(const Deviation& deviation, bool has_settled) {
 /// Whether more time may repair it.
 bool may_heal(const Deviation& deviation) {
   using enum Deviation::Kind;
+  // A second row or record stays.
+  if (deviation.kind == race) return !deviation.has(Difference::Reason::too_many);
   if (deviation.kind == other_outcome)
     return std::ranges::any_of(deviation.differences, &Difference::is_lack);
   return deviation.kind != duplicated && deviation.kind != repeated;

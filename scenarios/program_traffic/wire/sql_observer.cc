@@ -45,6 +45,17 @@ class SqlObserver : public Observer {
   using Observer::Observer;
 
  private:
+  void greet(std::int64_t connection, Passage& passage) {
+    connection_ = connection;
+    record(passage, Connected{{}, server(), connection, while_open()});
+  }
+
+  template <class Fact>
+  void record_own(Passage& passage, Fact fact) const {
+    fact.connection = connection_;
+    record(passage, std::move(fact));
+  }
+
   void on_request(const sim::Payload& message, Passage& /*passage*/) override {
     const auto* query = message.as<database::Query>();
     verb_ = query == nullptr ? "" : verb_of(query->sql);
@@ -53,37 +64,36 @@ class SqlObserver : public Observer {
 
   void on_response(const sim::Payload& message, Passage& passage) override {
     if (const auto* greeting = message.as<database::Greeting>())
-      record(passage, Connected{{}, server(), greeting->connection_id, while_open()});
-    if (const auto* ready = message.as<postgres::Ready>())
-      record(passage, Connected{{}, server(), ready->pid, while_open()});
+      greet(greeting->connection_id, passage);
+    if (const auto* ready = message.as<postgres::Ready>()) greet(ready->pid, passage);
     if (const auto* batch = message.as<postgres::BackendBatch>()) on_batch(*batch, passage);
     const auto* answer = message.as<database::Answer>();
     if (answer == nullptr) return;
     const auto error = answer->error ? static_cast<std::int64_t>(answer->error->code) : 0;
     if (verb_ == "SELECT") {
-      if (error == 0) record(passage, SqlRead{{}, server(), std::ssize(answer->result.rows)});
+      if (error == 0) record_own(passage, SqlRead{{}, server(), std::ssize(answer->result.rows)});
     } else if (is_ddl(verb_)) {
       record(passage, AdminRequestSent{{}, server(), verb_});
     } else if (!verb_.empty() && verb_ != "ROLLBACK") {
-      record(passage, SqlWritten{{}, server(), verb_, answer->result.affected_rows, error});
+      record_own(passage, SqlWritten{{}, server(), verb_, answer->result.affected_rows, error});
       has_changes_ = has_changes_ || answer->result.affected_rows > 0;
     }
     if (answer->in_transaction) return;
     if (std::exchange(has_changes_, false) && error == 0 && verb_ != "ROLLBACK")
-      record(passage, SqlCommitted{{}, server()});
+      record_own(passage, SqlCommitted{{}, server()});
   }
 
   void on_batch(const postgres::BackendBatch& batch, Passage& passage) {
     const auto end_transaction = [&] {
       if (std::exchange(has_changes_, false) && !was_undone_)
-        record(passage, SqlCommitted{{}, server()});
+        record_own(passage, SqlCommitted{{}, server()});
     };
     for (const auto& [verb, rows, error] : batch.statements) {
       was_undone_ = error || verb == "ROLLBACK";
-      if (verb == "SELECT" && !error) record(passage, SqlRead{{}, server(), rows});
+      if (verb == "SELECT" && !error) record_own(passage, SqlRead{{}, server(), rows});
       if (is_ddl(verb)) record(passage, AdminRequestSent{{}, server(), verb});
       if (verb == "INSERT" || verb == "UPDATE" || verb == "DELETE" || verb == "COPY") {
-        record(passage, SqlWritten{{}, server(), verb, rows, 0, error ? error->sqlstate : ""});
+        record_own(passage, SqlWritten{{}, server(), verb, rows, 0, error ? error->sqlstate : ""});
         has_changes_ = has_changes_ || rows > 0;
       }
       if (verb == "COMMIT") end_transaction();
@@ -91,6 +101,7 @@ class SqlObserver : public Observer {
     if (batch.is_idle) end_transaction();
   }
 
+  std::int64_t connection_ = 0;
   bool was_undone_ = false;   // PostgreSQL's last statement failed or rolled back
   std::string verb_;          // of the statement that is being answered
   bool has_changes_ = false;  // in the current transaction

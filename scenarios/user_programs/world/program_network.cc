@@ -66,4 +66,15 @@ bool ProgramNetwork::is_blocked(sim::NodeId from, sim::NodeId to) const {
   return std::ranges::count(simulation_.network().blocked(), std::pair(from, to)) != 0;
 }
 
+std::optional<Duration> ProgramNetwork::take_delay(const std::string& machine,
+                                                   const std::string& peer) {
+  const auto delay = std::ranges::find_if(delays_, [&](const RequestDelay& each) {
+    return each.machine == machine && (each.peer.empty() || each.peer == peer);
+  });
+  if (delay == delays_.end()) return std::nullopt;
+  const auto length = delay->length;
+  delays_.erase(delay);
+  return length;
+}
+
 }  // namespace logquake::scenario

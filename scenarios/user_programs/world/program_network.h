@@ -7,7 +7,9 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <vector>
 
+#include "scenarios/user_programs/plan/request_delay.h"
 #include "scenarios/user_programs/world/address_book.h"
 #include "scenarios/user_programs/world/keepalive_timer.h"
 #include "sim/simulation.h"
@@ -36,6 +38,10 @@ class ProgramNetwork {
   PeerReply reply_of(const Peer& peer, sim::NodeId from) const;
   bool is_blocked(sim::NodeId from, sim::NodeId to) const;
 
+  void delay_request(RequestDelay delay) { delays_.push_back(std::move(delay)); }
+  /// For what that machine is about to send. Each delay is taken once.
+  std::optional<Duration> take_delay(const std::string& machine, const std::string& peer);
+
  private:
   struct Machine {
     std::int64_t deaths = 0;  // each makes its kernel forget all connections
@@ -46,6 +52,7 @@ class ProgramNetwork {
   std::shared_ptr<std::map<sim::NodeId, Machine>> machines_;  // shared with a listener of the trace
   std::map<std::string, std::set<std::uint16_t>> open_ports_;
   std::optional<Instant> registry_ready_;
+  std::vector<RequestDelay> delays_;
 };
 
 }  // namespace logquake::scenario

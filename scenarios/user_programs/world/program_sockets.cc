@@ -43,7 +43,8 @@ struct ProgramSockets::Link : std::enable_shared_from_this<Link> {
   std::string peer;
   std::unique_ptr<Interpreter> interpreter;
   sim::Connection connection;
-  std::string unread;  // by the interpreter
+  std::string unread;                  // by the interpreter
+  std::optional<std::string> delayed;  // what the program has sent under `delay-request`
   std::deque<sim::Payload> outbox;
   bool is_closed = false;  // by the program; what it sent before is still passed on
   bool is_over = false;
@@ -114,9 +115,26 @@ void ProgramSockets::unlisten(std::uint16_t port) {
 void ProgramSockets::send(std::int32_t id, std::string_view bytes) {
   if (!links_.contains(id)) return;
   const auto link = links_.at(id);
-  node_.record(ProgramBytesSent{link->peer, std::ssize(bytes), hash64(bytes), bytes});
-  link->unread += bytes;
-  interpret(*link);
+  if (const auto delay =
+          link->delayed ? std::nullopt : network_.take_delay(node_.name(), link->peer)) {
+    link->delayed.emplace();
+    node_.spawn("delay", [this, link, delay] {
+      node_.sleep_for(*delay);
+      const auto late = *std::exchange(link->delayed, std::nullopt);
+      if (!link->is_over) accept_bytes(*link, late);
+    });
+  }
+  if (link->delayed) {
+    link->delayed->append(bytes);
+  } else {
+    accept_bytes(*link, bytes);
+  }
+}
+
+void ProgramSockets::accept_bytes(Link& link, std::string_view bytes) {
+  node_.record(ProgramBytesSent{link.peer, std::ssize(bytes), hash64(bytes), bytes});
+  link.unread += bytes;
+  interpret(link);
 }
 
 void ProgramSockets::set_keepalive(std::int32_t id, std::string_view options) {
@@ -185,7 +203,9 @@ void ProgramSockets::interpret(Link& link) {
     pass(link, std::move(passage));
     if (taken == 0) break;
   }
-  if (link.is_closed && (link.unread.empty() || !link.interpreter->awaits_answer())) end(link, 0);
+  if (link.is_closed && !link.delayed &&
+      (link.unread.empty() || !link.interpreter->awaits_answer()))
+    end(link, 0);
 }
 
 void ProgramSockets::pass(Link& link, Passage passage) {

@@ -48,6 +48,7 @@ class ProgramSockets {
  private:
   struct Link;
   std::shared_ptr<Link> add_link(std::int32_t id, std::string peer, const Door* door);
+  void accept_bytes(Link& link, std::string_view bytes);
   void receive(Link& link);
   void interpret(Link& link);
   void pass(Link& link, Passage passage);

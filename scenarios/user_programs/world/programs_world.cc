@@ -25,16 +25,18 @@ class ProgramsWorld : public World {
         context_(std::make_shared<ProgramContext>(platform.simulation, programs, std::move(doors),
                                                   start_patience)) {
     share_program_context(platform.simulation, context_);
-    platform.simulation.injector().add_action(
-        "stop-program", [this](std::string_view name) -> Status {
-          bool has_stopped = false;
-          for (const auto& [machine, supervisor] : supervisors_) {
-            if (machine == name || machine.substr(0, machine.rfind('-')) == name)
-              has_stopped |= supervisor->stop();
-          }
-          if (has_stopped) return {};
-          return Error{ErrorCode::not_found, format("{} is not running", name)};
-        });
+    auto& injector = platform.simulation.injector();
+    injector.add_action("stop-program",
+                        [this](std::string_view name) { return signal(name, &Supervisor::stop); });
+    injector.add_action("dump-threads",
+                        [this](std::string_view name) { return signal(name, &Supervisor::quit); });
+    injector.add_action("delay-request", [this](std::string_view argument) -> Status {
+      const auto delay = read_request_delay(argument);
+      if (!delay || !supervisors_.contains(delay->machine))
+        return Error{ErrorCode::not_found, format("\"{}\" names no copy of a program", argument)};
+      context_->network.delay_request(*delay);
+      return {};
+    });
   }
 
   void start_load() override {
@@ -119,6 +121,17 @@ class ProgramsWorld : public World {
   }
 
  private:
+  /// `name` is a program or one of its copies.
+  Status signal(std::string_view name, bool (Supervisor::*send)()) {
+    bool was_running = false;
+    for (const auto& [machine, supervisor] : supervisors_) {
+      if (machine == name || machine.substr(0, machine.rfind('-')) == name)
+        was_running |= (*supervisor.*send)();
+    }
+    if (was_running) return {};
+    return Error{ErrorCode::not_found, format("{} is not running", name)};
+  }
+
   const std::vector<ProgramPlan>& programs_;
   const std::vector<HttpWorkload>& requests_;
   Platform& platform_;

@@ -1,6 +1,7 @@
 #include "scenarios/user_programs/world/supervisor.h"
 
 #include <algorithm>
+#include <csignal>
 #include <utility>
 
 #include "scenarios/user_programs/workloads/start_up_facts.h"
@@ -79,6 +80,12 @@ void Supervisor::await_start_slot(sim::Node& node) {
 bool Supervisor::stop() {
   const auto running = running_.lock();
   if (running) running->stop();
+  return running != nullptr;
+}
+
+bool Supervisor::quit() {
+  const auto running = running_.lock();
+  if (running) running->deliver({loader::FrameKind::signal, SIGQUIT});
   return running != nullptr;
 }
 

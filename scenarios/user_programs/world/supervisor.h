@@ -21,6 +21,8 @@ class Supervisor {
   [[noreturn]] void run(sim::Node& node);
   /// False if no process runs.
   bool stop();
+  /// Sends SIGQUIT. False if no process runs.
+  bool quit();
   void healed() { healed_ = platform_.simulation.now(); }
   bool is_finished() const { return is_finished_; }
   /// Whether a process runs, and has outlasted the start-up in which the last one failed.
