@@ -190,6 +190,7 @@ class InputCampaign {
           runs[at], {trials[at], attacks.sentence(fault), static_cast<std::int64_t>(fault.step) + 1,
                      tested_.steps[fault.step].from,
                      [&](const Deviation& failure) { return cure_for(attacks, fault, failure); }});
+      if (outcome.finding == 0) remark_failed_tasks(runs[at].observation, attacks.sentence(fault));
       outcome.fault = fault_names.at(static_cast<std::size_t>(fault.kind));
       if (outcome.state.empty() && runs[at].has_missed) {
         outcome.outcome = "missed";
@@ -197,6 +198,15 @@ class InputCampaign {
       }
       tested_.steps[fault.step].faults.push_back(std::move(outcome));
     }
+  }
+
+  /// By default an operator restarts them after the faults, so the effects arrive.
+  void remark_failed_tasks(const Observation& run, const std::string& fault) {
+    for (const auto& [connector, is_failed] : run.failed_connectors)
+      add_once(result_.remarks,
+               format("if {}, a task of connector {} is FAILED until someone restarts it; "
+                      "restarts_failed = false in [connect] makes that a finding",
+                      fault, connector));
   }
 
   /// Returns what that run has shown; nothing if there was none.

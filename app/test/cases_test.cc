@@ -244,7 +244,7 @@ TEST(EffectCases, DecideTheVerdictOfARun) {
         report::Deviations{{{.kind = kind, .differences = {report::Difference()}}}});
     return report::judge(observed, {}, {}).verdict;
   };
-  for (const auto kind : {lost, half_done, duplicated, stuck, new_outcome})
+  for (const auto kind : {lost, half_done, duplicated, stuck, new_outcome, race})
     EXPECT_EQ(verdict_with(kind), report::Verdict::violated) << name_of(kind);
   EXPECT_EQ(verdict_with(undecided), report::Verdict::unknown);
   EXPECT_EQ(verdict_with(other_outcome), report::Verdict::passed);

@@ -129,8 +129,8 @@ std::string text_of(Cure cure) {
     case Cure::set_timeout:
       return "give the call a timeout, and retry it";
     case Cure::retry_connector:
-      return "a failed task waits for an operator: raise the connector's max.retries and "
-             "retry.backoff.ms, or restart failed tasks automatically";
+      return "a failed task waits for an operator: raise the connector's connection.attempts and "
+             "max.retries, or restart failed tasks automatically";
     case Cure::earliest_at_first:
       return "set auto.offset.reset=earliest: without a committed offset, the group skips what is "
              "already in the topic";

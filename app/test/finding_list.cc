@@ -57,11 +57,10 @@ FindingList::Entry FindingList::entry_of(const Deviation& failure, const Attempt
               .example = attempt.trial,
               .input = result_.inputs.size() - 1,
               .step = attempt.step};
-  const bool is_surplus =
-      failure.kind == Deviation::Kind::duplicated || failure.kind == Deviation::Kind::race;
-  if (const auto* writer =
-          is_surplus ? writer_of(failure.differences.front().place, steps_) : nullptr;
-      writer != nullptr && (failure.kind == Deviation::Kind::duplicated || attempt.step == 0)) {
+  const bool is_surplus = failure.kind == Deviation::Kind::duplicated ||
+                          (failure.kind == Deviation::Kind::race &&
+                           (entry.cure == Cure::claim_rows || attempt.step == 0));
+  if (const auto* writer = is_surplus ? writer_of(failure.differences.front().place, steps_) : nullptr) {
     entry.step = writer - steps_.data() + 1;
     if (entry.program.empty()) entry.program = writer->program;
   }

@@ -319,6 +319,9 @@ class InputSearch {
       for (int attempt = 0;
            attempt < 4 && !variants.empty() && failed_seed_.empty() && !is_over_budget(); ++attempt)
         try_variants(sample, variants, best);
+      // A marker in a count may keep the service busy for the rest of that run.
+      if (variants = {input}; has_timed_out_ && best.reach.empty() && !is_over_budget())
+        try_variants(sample, variants, best);
       if (score_of(best.reach) > score) best.preparation = input.preparation;
     };
     const auto earlier = earlier_than(sample);
@@ -371,6 +374,12 @@ class InputSearch {
     failed_seed_ = result.observation.failed_setup;
     const auto& sent = result.observation.sent;
     const effects::Ownership ownership(result.observation, {});
+    has_timed_out_ =
+        std::ranges::any_of(sent,
+                            [](const auto& each) {
+                              return each.input >= 0 && !each.is_acknowledged && each.status == 0;
+                            }) &&
+        variants.size() > 1 && sample.is_request();
     const int harmful = first_harmful(ownership, result.observation);
     if (const auto at = setup_.size(); sent.size() > at) {
       const bool works_only_once =
@@ -414,7 +423,8 @@ class InputSearch {
   std::vector<Sample> refused_;
   std::vector<Sample> tried_;
   bool is_given_ = false;
-  std::vector<Input> setup_;  // the seeds, and the first of the accepted requests
+  bool has_timed_out_ = false;  // a variant got no answer in the last run
+  std::vector<Input> setup_;    // the seeds, and the first of the accepted requests
   std::size_t seeds_ = 0;
   std::string failed_seed_;
   std::vector<Input> logins_;

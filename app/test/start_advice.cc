@@ -83,7 +83,8 @@ void add_start_advice(const Workbench& bench, TestResult& result) {
   }
   auto& doubt = result.doubts.front();
   const auto address = address_of_blank_stub(bench);
-  if (const auto missing = missing_variables_in(doubt, bench); !missing.empty()) {
+  if (const auto missing = missing_variables_in(joined(bench.printed_errors, "\n"), bench);
+      !missing.empty()) {
     doubt += format("\nThe programs do not get {}. Add --env-file FILE, or:{}", joined(missing),
                     env_flags(missing));
   } else if (!unset.empty()) {

@@ -242,6 +242,10 @@ TrialResult run_with_repairs(Workbench& bench, const Trial& trial, const std::st
     if (auto advice = launch_advice(bench); !advice.empty()) return {.doubt = std::move(advice)};
     auto result = std::move(bench.run({trial}, what).front());
     if (attempt < most_repairs && repair_start_up(bench, result.observation)) continue;
+    for (const auto& [name, program] : result.observation.programs) {
+      for (const auto& line : program.last_error.lines()) add_once(bench.printed_errors, line);
+      if (!program.failed_exits.empty()) add_once(bench.printed_errors, program.last_line);
+    }
     if (trial.plan.inputs.empty() && turn_off_culprit(bench, result.observation)) continue;
     if (result.doubt.empty()) return result;
     bool has_exited = false;

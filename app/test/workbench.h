@@ -80,6 +80,7 @@ class Workbench {
 
   effects::EffectsFile file;
   std::vector<std::string> created;                // what was added for the programs, as sentences
+  std::vector<std::string> printed_errors;         // by the programs, in runs without faults
   std::vector<report::SeenProgram> seen_programs;  // of all runs without faults
 
  private:

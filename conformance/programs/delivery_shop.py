@@ -131,7 +131,7 @@ def consume() -> None:
                          "session.timeout.ms": 10000, "fetch.wait.max.ms": 5000})
     consumer.subscribe(["orders"])
     while True:
-        if (message := consumer.poll(5.0)) is None or message.error():
+        if (message := consumer.poll(5.0)) is None or message.error():  # bug: latest
             continue
         while not bill(message.value()):
             time.sleep(5)

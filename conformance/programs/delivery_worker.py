@@ -27,9 +27,11 @@ def connection(thread: int) -> Any:
     return database
 
 
-def execute(statement: str, order: Order) -> None:
+def execute(statement: str, order: Order) -> Any:
     try:
-        connection(threading.get_ident()).cursor().execute(statement, order)
+        cursor = connection(threading.get_ident()).cursor()
+        cursor.execute(statement, order)
+        return cursor
     except psycopg2.Error:
         if "never-reconnect" not in OPTIONS:
             connection.cache_clear()
@@ -50,7 +52,8 @@ def row(order: Order) -> None:
 
 def counter(order: Order) -> None:
     unless_there = " WHERE NOT EXISTS (SELECT 1 FROM orders WHERE id = %(id)s)" if IDEMPOTENT else ""
-    execute(f"BEGIN; UPDATE stock SET units = units - 1{unless_there};"
+    units = execute("SELECT units FROM stock", order).fetchone()[0] if "read-first" in OPTIONS else "units"
+    execute(f"BEGIN; UPDATE stock SET units = {units} - 1{unless_there};"
             "INSERT INTO orders (id) VALUES (%(id)s) ON CONFLICT DO NOTHING; COMMIT", order)
 
 

@@ -57,7 +57,7 @@ class Project:
         return self.folder / "logquake-programs.effects.toml"
 
     def use(self, design: str) -> "Project":
-        """`design` is "worker", "api" or "orders", followed by that program's arguments."""
+        """`design` is "worker", "api", "orders" or "shop", followed by that program's arguments."""
         program, *options = design.split()
         shutil.copy(pathlib.Path(__file__).with_name(f"delivery_{program}.py"), self.folder / "app.py")
         scenario = SCENARIO.format(command=json.dumps(["python3", "app.py", *options]))

@@ -7,6 +7,7 @@ import pytest
 from conftest import Cli
 
 STOCK, ORDER, DUAL_WRITE = "e1-stock-twice", "e2-lost-order", "e3-dual-write"
+RETRY, RACE, FAILOVER = "e4-paid-twice", "e5-last-ticket", "e6-broker-failover"
 CHECK = ("--check", "--allow-programs", "--jobs=1")
 EFFECTS = "logquake-programs.effects.toml"
 
@@ -27,7 +28,8 @@ def harms(folder: pathlib.Path) -> set[str]:
 
 
 @pytest.mark.parametrize("name, harm", [
-    (STOCK, "duplicated: table shop.stock"), (ORDER, "lost: topic orders"), (DUAL_WRITE, "half done: topic orders")])
+    (STOCK, "duplicated: table shop.stock"), (ORDER, "lost: topic orders"), (DUAL_WRITE, "half done: topic orders"),
+    (RETRY, "duplicated: table shop.payments"), (RACE, "race: table shop.concerts"), (FAILOVER, "lost: topic orders")])
 def test_it_fails_as_given_and_passes_with_its_solution(cli: Cli, tmp_path: pathlib.Path, name: str, harm: str) -> None:
     folder = start(cli, tmp_path, name)
     cli("lesson", name, "--solution", code=1)
@@ -60,7 +62,14 @@ def test_deleting_the_work_does_not_pass(cli: Cli, tmp_path: pathlib.Path, name:
      "lost: table shop.stock"),
     (ORDER, "producer.poll(0)", "producer.flush()", "lost: topic orders"),
     (DUAL_WRITE, "database.commit()\n        publish(order_id, event)", "publish(order_id, event); database.commit()",
-     "half done: table shop.orders")], ids=["commit-first", "flush-only", "publish-first"])
+     "half done: table shop.orders"),
+    (RETRY, 'cursor.execute("INSERT', 'cursor.execute("SELECT 1 FROM payments WHERE order_id = %s", (order_id,))\n'
+     '        cursor.rowcount or cursor.execute("INSERT', "race: table shop.payments"),
+    (RACE, "def sell(concert: int, buyer: int) -> bool:\n    with ",
+     "LOCK = __import__('threading').Lock()\ndef sell(concert: int, buyer: int) -> bool:\n    with LOCK, ",
+     "race: table shop.concerts"),
+    (FAILOVER, '"acks": "1"', '"acks": "1", "retries": 100', "lost: topic orders")],
+    ids=["commit-first", "flush-only", "publish-first", "select-first", "thread-lock", "more-retries"])
 def test_the_fix_that_the_hint_warns_of_fails(cli: Cli, tmp_path: pathlib.Path, name: str, old: str, new: str,
                                               harm: str) -> None:
     folder = start(cli, tmp_path, name)

@@ -70,7 +70,8 @@ def test_a_dual_write_is_half_done_unless_a_two_minute_timer_repairs_it(project:
 
 def test_two_relays_that_both_send_an_event_owe_only_one(project: Project) -> None:
     project.use("api outbox").cli("test", "--allow-programs", "--seeds=1", "--jobs=1", "--out=out",
-                                  f"--sample={REQUEST}", "--set=program.0.copies=2", code=0)
+                                  f"--sample={REQUEST}", "--set=program.0.copies=2", code=1)
+    assert harms(project.report()) == {("race", "topic orders")}
     assert "leaves 1 record in topic orders (may repeat)" in project.report()["inputs"][0]["effects"]
 
 
@@ -204,6 +205,7 @@ def test_the_action_annotates_a_finding(project: Project) -> None:
     assert action(COMMAND="tset").returncode == 4
     done = action()
     assert done.returncode == 1, done.stdout + done.stderr
-    assert "\n::error" in done.stdout
+    send = (project.folder / "app.py").read_text().partition("producer.produce(")[0].count("\n") + 1
+    assert f"\n::error file=app.py,line={send}," in done.stdout
     assert "topic orders is missing" in summary.read_text()
     assert harms(project.report()) == {("lost", "topic orders")}

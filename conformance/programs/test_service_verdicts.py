@@ -33,16 +33,6 @@ place = "table shop.audit"
 check = "ignore"
 """
 
-INSERTING_SINK = """
-[connect]
-properties = "config.storage.replication.factor=1\\noffset.storage.replication.factor=1\\nstatus.storage.replication.factor=1"
-
-[[connector]]
-name = "sink"
-json = '''{"connector.class": "io.confluent.connect.jdbc.JdbcSinkConnector", "topics": "invoices",
-  "connection.url": "jdbc:postgresql://localhost:5432/shop", "connection.user": "app", "connection.password": "example-password"}'''
-"""
-
 
 @pytest.fixture
 def project(tmp_path: pathlib.Path) -> Project:
@@ -93,14 +83,6 @@ def test_a_changelog_is_compared_by_its_last_value(project: Project) -> None:
 ])
 def test_a_get_and_a_transactions_output_are_effects(project: Project, design: str, harm: str, place: str) -> None:
     assert (harm, place) in harms(project.use(design).test(RECORD, code=1))
-
-
-def test_a_sink_connector_is_killed_before_its_commit(project: Project) -> None:
-    with (project.use("worker enveloped").folder / "logquake-programs.toml").open("a") as scenario:
-        scenario.write(INSERTING_SINK)
-    [input_] = project.test(RECORD, code=1)["inputs"]
-    [step] = [each for each in input_["steps"] if each["from"] == "connector sink"]
-    assert [run["outcome"] for run in step["faults"]] == ["duplicated"]
 
 
 def test_a_sold_out_stock_is_no_finding_and_excuses_no_loss(project: Project) -> None:

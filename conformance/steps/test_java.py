@@ -42,3 +42,24 @@ def test_mistakes_errors_and_the_fingerprint(example, fingerprint_in_cpp):
         assert cause in run(LOGQUAKE, "run", case, "--seed", "1").stdout
     name, fingerprint = (example / "fingerprint.txt").read_text().splitlines()
     assert fingerprint == fingerprint_in_cpp == replayed_fingerprint(name)
+
+
+COMMANDS_TEST = """
+import logquake.*;
+import org.junit.jupiter.api.*;
+
+@org.junit.jupiter.api.extension.ExtendWith(CommandsExtension.class)
+class CommandsTest {
+  @Test void passes(Commands logquake) { logquake.hunt("mistakes/acks.toml", "--seeds=1..2", "--set=faults.intensity=0"); }
+  @Test void loses(Commands logquake) { logquake.hunt("mistakes/acks.toml", "--seeds=1..20", "--forbid=loss"); }
+  @Test void lacksItsScenario(Commands logquake) { logquake.test("nowhere.toml", "--allow-programs"); }
+}
+"""
+
+
+def test_a_hunt_fails_the_build_with_its_finding(example):
+    (example / "src/test/java/CommandsTest.java").write_text(COMMANDS_TEST)
+    shutil.copytree(ROOT / "examples/mistakes", example / "mistakes")
+    printed = run(*MAVEN, "test", "-Dtest=CommandsTest", cwd=example).stdout
+    assert "Tests run: 3, Failures: 1, Errors: 1" in printed, printed
+    assert "acks=1" in printed and "nowhere.toml" in printed

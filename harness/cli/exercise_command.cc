@@ -88,6 +88,7 @@ class ExerciseCopy {
     test.command = "test";
     test.subject = folder_;
     test.out = folder_ + "-yours";
+    test.sets = exercise_.sets;
     test.jobs = settings.jobs;
     test.allow_programs = settings.allow_programs;
     const int code = catalog.service_tester()(test, catalog);

@@ -86,7 +86,7 @@ std::set<std::string> own_names_in(const fs::path& directory) {
     while (add_scenario_files(directory, format("matrix-{}.toml", number), names)) ++number;
     return names;
   } else if (is_stamped(json_in(directory / "test.json"))) {
-    names = {"test.json", "test.html", "junit.xml", "summary.md"};
+    names = {"test.json", "test.html", "test.sarif", "junit.xml", "summary.md"};
     int number = 1;
     while (add_scenario_files(directory, format("finding-{}.toml", number), names)) ++number;
     return names;

@@ -34,6 +34,7 @@ std::vector<Exercise> exercises_of(const Catalog& catalog, Problems& problems) {
       exercise = {.name = name,
                   .folder = folder,
                   .packages = root.required_text("packages"),
+                  .sets = root.texts("set"),
                   .symptom = read_bilingual(root, "symptom"),
                   .task = read_bilingual(root, "task"),
                   .hint = read_bilingual(root, "hint"),

@@ -13,9 +13,10 @@
 namespace logquake::scenario {
 
 struct Exercise {
-  std::string name;              // "e1-stock-twice"
-  std::filesystem::path folder;  // of the original files
-  std::string packages;          // for pip
+  std::string name;               // "e1-stock-twice"
+  std::filesystem::path folder;   // of the original files
+  std::string packages;           // for pip
+  std::vector<std::string> sets;  // as --set, for the check; the student's files stay valid
   Bilingual symptom;
   Bilingual task;
   Bilingual hint;

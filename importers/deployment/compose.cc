@@ -424,6 +424,9 @@ std::vector<PlacedText> ComposeService::mounted(std::string_view pattern,
 }
 
 bool is_compose(const YamlNode& root) {
+  // Version 1 has only services at the top. A .gitlab-ci.yml has jobs with an image, and a list of stages.
+  if (&services_of(root) == &root && !std::ranges::all_of(root.children, &YamlNode::is_map))
+    return false;
   return !root["include"].is_null() ||
          std::ranges::any_of(services_of(root).children, [&](const YamlNode& service) {
            return !service["image"].text.empty() || !service["build"].is_null() ||

@@ -35,6 +35,7 @@ logquake_library(effects
 logquake_test(user_programs
   SOURCES
     ledger/acceptance_test.cc
+    ledger/race_outcome_test.cc
     plan/handed_values_test.cc
     plan/printed_error_test.cc
     plan/values_test.cc

@@ -64,6 +64,7 @@ std::string SourceFiles::find(const std::string& path) {
     if (!inside.empty() && !is_in_library(inside) && config::is_file(local))
       return local.lexically_normal();
   }
+  if (path.ends_with(".go")) return find_in_go_module(path);
   // An image has its own copy, in a folder such as /app.
   const auto below_top = config::captured(path, "^/[^/]+/(.+)");
   return program_.find("image") == nullptr || is_in_library(below_top) ? ""
@@ -87,15 +88,20 @@ std::string SourceFiles::find_by_ending(const std::string& ending) {
   return best;
 }
 
-// As `go build -trimpath` names a file.
+// `go build -trimpath` begins with the module's name. Otherwise it was built in another folder.
 std::string SourceFiles::find_in_go_module(const std::string& path) {
+  // Go's own packages, as in /usr/local/go/src/net/http/server.go, have no dot in their first name.
+  if (is_in_library(path) || config::has_match(path, R"(/go[^/]*/(?:.*/)?src/[a-z]+/)")) return {};
   const auto [first, last] = index().equal_range("go.mod");
-  for (auto each = first; each != last; ++each) {
-    Problems ignored("");
-    const auto name = config::captured(read_text_file(each->second, ignored).value_or(""),
-                                       R"((?m)^module\s+"?([^\s"]+))");
-    const auto file = each->second.parent_path() / path_within(path, name);
-    if (!name.empty() && config::is_file(file)) return file;
+  for (auto slash = path.find('/'); slash != std::string::npos; slash = path.find('/', slash + 1)) {
+    for (auto each = first; each != last; ++each) {
+      Problems ignored("");
+      const auto file = each->second.parent_path() / path.substr(slash + 1);
+      if (!config::is_file(file)) continue;
+      const auto name = config::captured(read_text_file(each->second, ignored).value_or(""),
+                                         R"((?m)^module\s+"?([^\s"]+))");
+      if (path.starts_with('/') || path.substr(0, slash) == name) return file;
+    }
   }
   return {};
 }

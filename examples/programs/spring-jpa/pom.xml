@@ -8,6 +8,7 @@
   <groupId>example</groupId>
   <artifactId>ledger</artifactId>
   <version>1</version>
+  <properties><maven.test.skip>true</maven.test.skip></properties>
   <dependencies>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-data-jpa</artifactId></dependency>
     <dependency><groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId></dependency>
@@ -20,4 +21,16 @@
       <plugin><groupId>org.springframework.boot</groupId><artifactId>spring-boot-maven-plugin</artifactId></plugin>
     </plugins>
   </build>
+  <profiles>
+    <!-- A profile, because logquake-junit must be installed first: mvn install -f fixtures/java -->
+    <profile>
+      <id>logquake</id>
+      <properties><maven.test.skip>false</maven.test.skip></properties>
+      <dependencies>
+        <dependency><groupId>logquake</groupId><artifactId>logquake-junit</artifactId><version>0.5.0</version><scope>test</scope></dependency>
+        <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+      </dependencies>
+      <build><plugins><plugin><artifactId>maven-failsafe-plugin</artifactId></plugin></plugins></build>
+    </profile>
+  </profiles>
 </project>

@@ -31,7 +31,10 @@ void add_evidence(const std::vector<const Item*>& items, Deviation& deviation) {
 class Comparison {
  public:
   Comparison(const EffectsPlan& plan, const Observation& observation)
-      : plan_(plan), ownership_(observation, all_effects(plan)) {
+      : plan_(plan),
+        ownership_(observation, all_effects(plan)),
+        has_failed_task_(std::ranges::any_of(observation.failed_connectors,
+                                             [](const auto& each) { return each.second; })) {
     for (const auto& sent : observation.sent) {
       if (sent.input >= 0 && sent.at >= observation.first_input)
         states_.push_back(compare_own_items(sent, input_of(sent), ownership_, plan.is_strict));
@@ -122,7 +125,7 @@ class Comparison {
       return each.reason == Reason::missing && each.field.empty() &&
              ownership_.strays_in(each.place) > (plan_.malformed_topic.empty() ? 0 : 1);
     };
-    if (!base.backlog.program.empty() ||
+    if (!base.backlog.program.empty() || has_failed_task_ ||
         std::ranges::count(state.outcome, Reason::left_over, &Difference::reason) > 0)
       return Kind::stuck;
     if (std::ranges::all_of(state.outcome, may_be_there)) return Kind::undecided;
@@ -143,6 +146,7 @@ class Comparison {
 
   const EffectsPlan& plan_;
   Ownership ownership_;
+  bool has_failed_task_;  // of a connector: its records wait in their topic
   std::vector<InputState> states_;
   std::vector<Deviation> found_;
 };

@@ -160,8 +160,8 @@ RaceOutcome without_repeats(RaceOutcome outcome) {
 
 std::vector<Difference> fewest_differences(const Race& race, const RaceOutcome& found,
                                            bool counts_repeats) {
-  // An order that acknowledges the same inputs explains most.
-  std::vector<std::pair<bool, std::vector<Difference>>> all;
+  // An order that acknowledges the same inputs explains most, and then the one with fewest differences.
+  std::map<std::pair<bool, std::size_t>, std::vector<Difference>> ranked;
   for (const auto& serial : race.serial) {
     auto differences = counts_repeats
                            ? differences_between(serial, found)
@@ -169,13 +169,12 @@ std::vector<Difference> fewest_differences(const Race& race, const RaceOutcome& 
     const bool refuses = (found.acknowledges_first && !serial.acknowledges_first) ||
                          (found.acknowledges_second && !serial.acknowledges_second);
     if (differences.empty() && (!refuses || found.items.empty())) return {};
+    const std::pair rank(refuses, differences.size());
     if (differences.empty())
       differences.push_back({Difference::Reason::acknowledged, found.items.front().place});
-    all.emplace_back(refuses, std::move(differences));
+    ranked.try_emplace(rank, std::move(differences));
   }
-  const auto closest = std::ranges::min_element(
-      all, {}, [](const auto& each) { return std::pair(each.first, each.second.size()); });
-  return closest == all.end() ? std::vector<Difference>() : closest->second;
+  return ranked.empty() ? std::vector<Difference>() : ranked.begin()->second;
 }
 
 }  // namespace

@@ -165,12 +165,13 @@ struct Observation {
   /// A group without a committed offset has begun to fetch them behind their first record.
   std::vector<std::string> skipped_partitions{};
   std::vector<std::string> postgres_servers{};
+  std::map<std::string, bool> failed_connectors{};  // whether the task is still FAILED
   RacedInputs raced{};
   std::vector<CallSite> call_sites{};
   LOGQUAKE_FIELDS(sent, first_input, refused, items, steps, programs, missing_topics, tables,
                   own_records, unreadable, stores, key_columns, prepared, has_fault_in_preparation,
                   failed_setup, fetchers, replicated_topics, skipped_partitions, postgres_servers,
-                  raced, call_sites);
+                  failed_connectors, raced, call_sites);
 
   /// What was there before belongs to no input.
   Duration first_marker() const { return prepared.empty() ? first_input : prepared.front().at; }

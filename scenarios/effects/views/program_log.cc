@@ -114,7 +114,12 @@ void ProgramLog::note_model(const sim::TraceEvent& event, Duration at) {
                 .at = at + delay,
                 .last_at = at + delay};
   };
-  if (const auto* begun = event.as<connect::SinkPut>()) {
+  if (const auto* failed = event.as<connect::TaskFailed>()) {
+    observation_.failed_connectors[failed->connector] = true;
+  } else if (const auto* started = event.as<connect::TaskStarted>()) {
+    if (observation_.failed_connectors.contains(started->connector))
+      observation_.failed_connectors[started->connector] = false;
+  } else if (const auto* begun = event.as<connect::SinkPut>()) {
     puts_[begun->connector] = at;
   } else if (const auto* put = event.as<connect::SinkPutCompleted>(); put && put->records > 0) {
     auto write = last_commit_;
