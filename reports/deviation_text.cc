@@ -136,7 +136,7 @@ std::string state_text(const Deviation& deviation) {
   if (const auto& lag = deviation.backlog; deviation.kind == stuck && !lag.program.empty())
     return format("an input waits for ever, because {} does not get past offset {} of {}: {}",
                   lag.program, lag.offset, lag.partition, text);
-  if (deviation.kind == race) return "no serial order ends like this: " + text;
+  if (deviation.kind == race) return "no serial order on one copy ends like this: " + text;
   if (deviation.kind == undecided) return text + ", unless it is one that names no input";
   if (deviation.number == 0 || deviation.kind == duplicated || deviation.kind == repeated)
     return text;

@@ -36,7 +36,8 @@ Duration further_preparation(const Trial& trial, const Observation& reference) {
 /// Up to the fault, the run is the reference run to the nanosecond.
 Duration instant_of(const Step& step, FaultKind kind) {
   if (kind == FaultKind::failover && step.kind == Step::Kind::sql) return step.done_at + 1ns;
-  return (kind == FaultKind::lost_reply ? step.last_at : step.at) - 1ns;
+  const bool is_at_end = kind == FaultKind::lost_reply || kind == FaultKind::failed_commit;
+  return (is_at_end ? step.last_at : step.at) - 1ns;
 }
 
 }  // namespace
@@ -62,7 +63,8 @@ std::vector<Step> steps_between(Duration from, Duration to, const Input& input,
   return steps;
 }
 
-const Step* writer_of(const report::EffectPlace& place, const std::vector<Step>& steps) {
+const Step* writer_of(const report::EffectPlace& place, const std::vector<Step>& steps,
+                      std::size_t hit) {
   using Kind = report::EffectPlace::Kind;
   const auto writes_it = [&place](const Step& step) {
     if (effects::is_topic(place))
@@ -78,8 +80,13 @@ const Step* writer_of(const report::EffectPlace& place, const std::vector<Step>&
              (step.title + ",").find(format(" {},", table)) != std::string::npos;
     return step.kind == Step::Kind::store;
   };
-  const auto found = std::ranges::find_if(steps, writes_it);
-  return found == steps.end() ? nullptr : &*found;
+  for (auto at = hit + 1; hit < steps.size() && at-- > 0;) {
+    if (steps[at].program == steps[hit].program && writes_it(steps[at])) return &steps[at];
+  }
+  for (std::size_t ahead = 0; ahead < steps.size(); ++ahead) {
+    if (const auto& step = steps[(hit + ahead) % steps.size()]; writes_it(step)) return &step;
+  }
+  return nullptr;
 }
 
 sim::FaultStep delay_of(const Step& step, Duration at, Duration length) {
@@ -116,6 +123,7 @@ bool Attacks::follows(std::size_t step, Step::Kind kind) const {
 bool Attacks::applies(std::size_t step, FaultKind kind) const {
   const auto& own = steps_[step];
   if (own.kind == Step::Kind::fetch) return false;
+  if (kind == FaultKind::failed_commit) return own.last_at > own.at && !own.is_modelled;
   if (own.is_modelled)
     return own.kind == Step::Kind::sql ? kind >= FaultKind::error && kind <= FaultKind::outage
                                        : kind == FaultKind::kill;
@@ -190,6 +198,7 @@ Duration Attacks::add(const StepFault& fault, sim::FaultPlan& plan) const {
       begin(sim::ProcessCrash{step.node});
       return then(1s, sim::Restart{step.node});
     case FaultKind::error:
+    case FaultKind::failed_commit:
       return is_kafka ? fail_request(format("error={}", traffic::injected_error))
                       : disconnect(500ms);
     case FaultKind::lost_reply:
@@ -253,8 +262,8 @@ Trial Attacks::trial_with(const StepFault& fault) const {
 std::vector<StepFault> Attacks::random_faults(std::uint64_t seed) const {
   auto candidates = single_faults();
   std::erase_if(candidates, [this](const StepFault& each) {
-    return each.kind == FaultKind::outage || each.kind >= FaultKind::failover ||
-           steps_[each.step].is_modelled;
+    return each.kind == FaultKind::outage || each.kind == FaultKind::failed_commit ||
+           each.kind >= FaultKind::failover || steps_[each.step].is_modelled;
   });
   sim::Random random(seed);
   std::vector<StepFault> faults;
@@ -294,6 +303,8 @@ std::string Attacks::sentence(const StepFault& fault) const {
       return format("{} is killed {} {}", step.program, when, what);
     case FaultKind::error:
       return format("{} gets an error from {} for {}", step.program, step.peer, what);
+    case FaultKind::failed_commit:
+      return format("{} gets an error from {} for the commit of {}", step.program, step.peer, what);
     case FaultKind::lost_reply:
       return format("{} executes {}, but {} gets no reply", step.peer, what, step.program);
     case FaultKind::outage:

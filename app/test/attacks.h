@@ -12,6 +12,7 @@ namespace logquake::scenario::service_test {
 enum class FaultKind : std::uint8_t {
   kill,
   error,
+  failed_commit,
   lost_reply,
   outage,
   stall_and_kill,
@@ -21,8 +22,8 @@ enum class FaultKind : std::uint8_t {
   hang
 };
 inline constexpr std::array fault_names{
-    "kill",    "error",     "lost reply", "long outage", "stall, then kill",
-    "SIGTERM", "rebalance", "failover",   "hang"};
+    "kill",    "error",     "failed commit", "lost reply", "long outage", "stall, then kill",
+    "SIGTERM", "rebalance", "failover",      "hang"};
 
 struct StepFault {
   std::size_t step = 0;
@@ -33,8 +34,10 @@ struct StepFault {
 /// Those that begin in that time, without most repeats of one step.
 std::vector<Step> steps_between(Duration from, Duration to, const Input& input,
                                 const Observation& run);
-/// The step that writes the place; null if no title says so.
-const Step* writer_of(const report::EffectPlace& place, const std::vector<Step>& steps);
+/// The step that writes the place; null if no title says so. Of several, the last one of its program
+/// up to the step `hit`, or else the next one.
+const Step* writer_of(const report::EffectPlace& place, const std::vector<Step>& steps,
+                      std::size_t hit = 0);
 /// The request at `at` waits for that long. Up to then, a run must be the one that had the step.
 sim::FaultStep delay_of(const Step& step, Duration at, Duration length);
 

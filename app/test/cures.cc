@@ -16,8 +16,17 @@ Cure general_cure(const Deviation& failure) {
   if (failure.kind == race) return Cure::lock;
   if (failure.kind == stuck) return Cure::reconnect;
   if (failure.kind == new_outcome) return Cure::no_fallback;
-  if (failure.is_diverted()) return Cure::retry_until_known;
-  return failure.kind == half_done ? Cure::outbox : Cure::acknowledge_last;
+  // A key or a counter that a failed request has left is no other status.
+  if (failure.is_diverted() && !failure.has(report::Difference::Reason::too_high))
+    return Cure::retry_until_known;
+  if (failure.kind != half_done) return Cure::acknowledge_last;
+  const auto is_stored = [](const report::Difference& each) {
+    return !effects::is_topic(each.place) && each.place.kind != report::EffectPlace::Kind::stub;
+  };
+  return std::ranges::any_of(failure.differences, is_stored) &&
+                 std::ranges::none_of(failure.present, effects::is_topic)
+             ? Cure::one_transaction
+             : Cure::outbox;
 }
 
 Cure cure_for(const Attacks& attacks, const StepFault& fault, const Deviation& failure) {
@@ -26,7 +35,7 @@ Cure cure_for(const Attacks& attacks, const StepFault& fault, const Deviation& f
   const auto& steps = attacks.steps();
   const auto& step = steps[fault.step];
   if (failure.kind == Deviation::Kind::duplicated) {
-    const auto* writer = writer_of(failure.differences.front().place, steps);
+    const auto* writer = writer_of(failure.differences.front().place, steps, fault.step);
     if (writer != nullptr && writer->is_modelled && writer->kind == sql) return Cure::upsert_sink;
     return step.kind == stream ? Cure::exactly_once : general_cure(failure);
   }
@@ -38,8 +47,9 @@ Cure cure_for(const Attacks& attacks, const StepFault& fault, const Deviation& f
   if (failure.kind != Deviation::Kind::lost || failure.is_diverted()) return general_cure(failure);
   if (failure.has(Reason::gone)) return Cure::keep_data;
   const bool has_written = attacks.follows(fault.step, sql) || attacks.follows(fault.step, store);
-  const bool is_error = fault.kind == FaultKind::error || fault.kind == FaultKind::outage ||
-                        fault.kind == FaultKind::lost_reply || fault.kind >= FaultKind::failover;
+  const bool is_error = fault.kind == FaultKind::error || fault.kind == FaultKind::failed_commit ||
+                        fault.kind == FaultKind::outage || fault.kind == FaultKind::lost_reply ||
+                        fault.kind >= FaultKind::failover;
   if (!attacks.follows(fault.step, fetch)) {
     const auto is_own_send = [&step](const Step& each) {
       return each.kind == produce && each.program == step.program;
@@ -84,6 +94,10 @@ std::string text_of(Cure cure) {
     case Cure::outbox:
       return "use an outbox: write the event in one transaction with the data, and let a relay "
              "send it";
+    case Cure::one_transaction:
+      return "make these writes in one transaction, with an outbox for any event or call; or "
+             "finish "
+             "such inputs later";
     case Cure::acknowledge_last:
       return "answer a request, or commit an offset, only after all writes have succeeded";
     case Cure::keep_data:
@@ -132,8 +146,8 @@ std::string text_of(Cure cure) {
       return "a failed task waits for an operator: raise the connector's connection.attempts and "
              "max.retries, or restart failed tasks automatically";
     case Cure::earliest_at_first:
-      return "set auto.offset.reset=earliest: without a committed offset, the group skips what is "
-             "already in the topic";
+      return "set auto.offset.reset=earliest (KafkaJS: fromBeginning; sarama: OffsetOldest): a "
+             "group without a committed offset skips what is already in the topic";
   }
   return {};
 }

@@ -17,6 +17,7 @@ enum class Cure : std::uint8_t {
   exactly_once,
   reconnect,
   outbox,
+  one_transaction,
   acknowledge_last,
   keep_data,
   mark_after_send,

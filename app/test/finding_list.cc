@@ -57,10 +57,12 @@ FindingList::Entry FindingList::entry_of(const Deviation& failure, const Attempt
               .example = attempt.trial,
               .input = result_.inputs.size() - 1,
               .step = attempt.step};
+  const auto hit = static_cast<std::size_t>(std::max<std::int64_t>(attempt.step, 1) - 1);
   const bool is_surplus = failure.kind == Deviation::Kind::duplicated ||
                           (failure.kind == Deviation::Kind::race &&
                            (entry.cure == Cure::claim_rows || attempt.step == 0));
-  if (const auto* writer = is_surplus ? writer_of(failure.differences.front().place, steps_) : nullptr) {
+  if (const auto* writer =
+          is_surplus ? writer_of(failure.differences.front().place, steps_, hit) : nullptr) {
     entry.step = writer - steps_.data() + 1;
     if (entry.program.empty()) entry.program = writer->program;
   }
@@ -110,6 +112,7 @@ std::int64_t FindingList::add(Entry failure, const std::string& state, const Att
                       .program = attempt.program,
                       .interleaving = attempt.interleaving};
   if (failure.checker.empty()) {
+    finding.kind = deviation.kind;
     finding.harm = name_of(deviation.kind);
     finding.checker = report::effects_checker;
     if (!deviation.differences.empty()) {

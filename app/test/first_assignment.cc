@@ -62,7 +62,11 @@ void attack_first_assignments(AttackLog& log, const Attacks& attacks, const Tria
   for (const auto& fetch : attacks.steps()) {
     if (fetch.kind != Step::Kind::fetch || contains(attacked, fetch.program)) continue;
     attacked.push_back(fetch.program);
-    if (calm.programs.at(fetch.program).session_timeout == 0s) continue;  // it is in no group
+    const auto is_effect = [&fetch](const Step& each) {
+      return each.program == fetch.program && (each.is_write() || each.kind == Step::Kind::log);
+    };
+    const bool is_in_group = calm.programs.at(fetch.program).session_timeout > 0s;
+    if (!is_in_group || std::ranges::none_of(attacks.steps(), is_effect)) continue;
     const auto run = [&](Trial trial, const std::string& fault, bool is_own_topic) {
       trial.restart_slot = attacks.restart_slot();
       const auto result =

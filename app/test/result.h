@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "reports/campaign_summary.h"
+#include "reports/deviation.h"
 #include "sim/base/fields.h"
 
 namespace logquake::scenario::service_test {
@@ -43,6 +44,8 @@ struct TestFinding {
   std::string source_step{};        // the title of the step whose line that is
   std::vector<std::string> code{};  // the lines around it, each with its number
   std::vector<RaceStep> interleaving{};
+  report::Deviation::Kind kind =
+      report::Deviation::Kind::stuck;  // the worst first; not in test.json
   LOGQUAKE_FIELDS(harm, checker, input, place, step, fault, state, cure, program, other_faults,
                   replay, accept, acceptance, source, source_step, code, interleaving);
 };

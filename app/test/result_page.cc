@@ -22,7 +22,7 @@ constexpr std::string_view test_style = R"css(
 .code { margin:.5rem 0; padding:.4rem 0; border:1px solid var(--line); border-radius:6px; white-space:pre; overflow-x:auto; }
 .code span, .code mark { display:block; padding:0 .6rem; } .code mark { background:none; color:var(--bad); font-weight:700; }
 .race { max-width:44rem; margin:.5rem 0; table-layout:fixed; } .race th, .race td { text-align:left; white-space:normal; overflow-wrap:anywhere; }
-.sequence { min-width:64rem; table-layout:fixed; } .sequence th, .sequence td { padding:0 .15rem; border:0; text-align:center; vertical-align:middle; overflow-wrap:normal; }
+.sequence { min-width:68rem; table-layout:fixed; } .sequence th, .sequence td { padding:0 .15rem; border:0; text-align:center; vertical-align:middle; overflow-wrap:normal; }
 .sequence thead th { width:4.4rem; } .sequence thead th:first-child { width:auto; }
 .lanes { display:grid; grid-template-columns:repeat(calc(2 * var(--lanes)),minmax(0,1fr)); }
 thead .lanes b { grid-column:span 2; margin:0 .2rem; padding:.3rem .1rem; border:2px solid var(--accent); border-radius:6px; color:var(--ink); overflow-wrap:anywhere; }

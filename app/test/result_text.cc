@@ -52,17 +52,24 @@ class Screen {
       add(label, format("{} more; see the page, or --full", lines.size() - shown));
   }
 
+  /// The worst ones are shown in full.
   void add_findings(const std::vector<TestFinding>& findings) {
+    bool was_full = true;
     for (std::size_t at = 0; at < findings.size(); ++at) {
       const auto& each = findings[at];
+      const auto rank = static_cast<std::size_t>(
+          std::ranges::count_if(findings, [&each](const TestFinding& other) {
+            return std::pair(other.kind, &other) < std::pair(each.kind, &each);
+          }));
       const auto more =
           each.other_faults.empty()
               ? ""
               : format(" (and {})", report::counted(std::ssize(each.other_faults), "other fault"));
-      if (at <= most_) text += "\n";
+      if (rank < most_ || was_full) text += "\n";
+      was_full = rank < most_;
       add(format("{}. ", at + 1),
-          format("{}: {}{}", title_of(each), each.fault, at < most_ ? more : ""));
-      if (at >= most_) continue;
+          format("{}: {}{}", title_of(each), each.fault, was_full ? more : ""));
+      if (!was_full) continue;
       if (!each.source.file.empty()) text += format("   at:     {}\n", location_of(each));
       add("   state:  ", each.state);
       if (!each.cure.empty()) add("   cure:   ", each.cure);

@@ -78,6 +78,14 @@ Lesson learn_by_running(Workbench& bench, Input input) {
   const auto second = observe(varied);
   if (!lesson.problem.empty()) return lesson;
   lesson.effects = learn_effects(input, lesson.plain, second);
+  // To the earlier clock of that run, a date in the sample may be in the future, and refused.
+  if (const auto optional = std::ranges::count_if(lesson.effects, &Effect::is_optional);
+      optional > 0) {
+    varied.has_earlier_clock = false;
+    auto again = learn_effects(input, lesson.plain, bench.run({varied}, what).front().observation);
+    if (!again.empty() && std::ranges::count_if(again, &Effect::is_optional) < optional)
+      lesson.effects = std::move(again);
+  }
   // The effects file is committed.
   const auto hide = bench.masking();
   for (auto& effect : lesson.effects)
@@ -182,10 +190,11 @@ void report_gaps(const Input& input, const Observation& observation, TestResult&
   if (!input.is_checked())
     result.doubts.push_back(format("{} has no effect that can be checked", input.title()));
   const auto is_owed = [](const Effect& each) { return each.is_checked() && !each.is_optional; };
-  if (input.is_checked() && !input.preparation.empty() &&
-      std::ranges::none_of(input.effects, is_owed))
+  if (input.is_checked() && std::ranges::none_of(input.effects, is_owed))
     result.doubts.push_back(
-        format("{} has an effect only sometimes\n{}", input.title(), one_for_each_marker));
+        format("{} has an effect only sometimes, so no loss can be seen\n{}", input.title(),
+               input.preparation.empty() ? "Give a sample that always has one, with --sample."
+                                         : one_for_each_marker));
 }
 
 void report_unreached(const Workbench& bench, const std::vector<std::string>& reached,
@@ -240,6 +249,12 @@ void report_notes(const Input& input, TestResult& result) {
   auto samples = input.preparation;
   samples.push_back(input.sample);
   for (const auto& sample : samples) {
+    if (config::has_match(
+            format("{} {} {} {}", sample.path, sample.key, sample.body, sample.command),
+            R"((?i)\d\$?\{?marker\b|\{marker\}\d)"))
+      add_once(result.remarks,
+               format("{}: a marker next to a digit is not recognised; put a letter between them",
+                      sample.title()));
     if (!sample.notes.empty())
       add_once(result.remarks,
                format("{} from {}: {}", sample.title(), sample.origin, joined(sample.notes, "; ")));

@@ -61,6 +61,10 @@ class StartUpRepair {
       }
     }
     for (const auto& topic : observation_.missing_topics) add_topic(topic);
+    // Some clients lose the record that creates its topic, which would teach that any may be missing.
+    for (const auto& topic : observation_.late_topics) {
+      if (effects::markers_in(topic).empty()) add_topic(topic);
+    }
     return !(additions_ == before);
   }
 

@@ -25,12 +25,13 @@ namespace logquake::scenario::service_test {
 
 namespace {
 
-/// Each part of the date and of the time differs. It is earlier, so that a token in a sample has not expired.
-std::string earlier_start(const Scenario& scenario) {
+/// The date and each part of the time differ. An earlier one keeps a token in a sample from expiring.
+std::string other_start(const Scenario& scenario, bool is_earlier) {
   using namespace std::chrono;
   const auto usual = scenario.start.value_or(sim::Options().start).time_since_epoch();
+  const seconds shift = 7h + 17min + 39s + days(is_earlier ? 401 : 1);
   const sys_seconds start(
-      std::max(floor<seconds>(usual) - days(401) - 7h - 17min - 39s, seconds(days(1))));
+      std::max(floor<seconds>(usual) + (is_earlier ? -shift : shift), seconds(days(1))));
   const year_month_day date(floor<days>(start));
   const hh_mm_ss time(start - floor<days>(start));
   return format("{}-{:02}-{:02}T{:02}:{:02}:{:02}Z", static_cast<int>(date.year()),
@@ -106,7 +107,8 @@ Value Workbench::document_of(const Trial& trial, Problems& problems) const {
   document.set("length", Value::of_text(logquake::to_text(trial.length)));
   document.set("strategy", Value::of_text(trial.strategy));
   if (aligns_start_ups(trial)) align_start_ups(document, trial.restart_slot);
-  if (trial.plan.is_varied) document.set("start", Value::of_text(earlier_start(scenario_)));
+  if (trial.plan.is_varied)
+    document.set("start", Value::of_text(other_start(scenario_, trial.has_earlier_clock)));
   if (!trial.faults.steps.empty())
     document.set("fault", *scenario::to_value(trial.faults).find("fault"));
   return document;

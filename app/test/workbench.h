@@ -36,6 +36,7 @@ struct Trial {
   Duration restart_slot{};  // for a JVM: a time after every single fault
   bool uses_cache =
       true;  // false: the programs really run, also where earlier runs had the same input
+  bool has_earlier_clock = true;                 // of a varied plan; otherwise it is a day later
   std::function<void(Value& scenario)> adapt{};  // such as to start a second copy
 };
 

@@ -17,6 +17,7 @@ import psycopg2
 from confluent_kafka import Consumer, KafkaException, Producer
 
 DESIGN, FIXED = sys.argv[1], "fixed" in sys.argv
+DATABASE = "host=localhost dbname=shop user=app password=example-password"
 SEEN: set[str] = set()
 producer = Producer({"bootstrap.servers": "localhost:9092", "delivery.timeout.ms": 5000,
                      "acks": "1" if DESIGN == "leader_ack" and not FIXED else "all"})
@@ -24,7 +25,7 @@ producer = Producer({"bootstrap.servers": "localhost:9092", "delivery.timeout.ms
 
 @contextmanager
 def transaction() -> Iterator[Any]:
-    with closing(psycopg2.connect("host=localhost dbname=shop user=app password=example-password")) as database:
+    with closing(psycopg2.connect(DATABASE)) as database:
         yield database.cursor()
         database.commit()
 
@@ -125,13 +126,22 @@ def lazy_commit(order: int, key: str) -> int:
     return 201
 
 
+def ignored_commit(order: int, key: str) -> int:
+    with closing(psycopg2.connect(DATABASE)) as database:
+        sql = database.cursor()
+        sql.execute("INSERT INTO orders VALUES (%s, 'new') ON CONFLICT DO NOTHING", [order])  # bug: ignored_commit
+        with suppress(*([] if FIXED else [psycopg2.Error])):
+            database.commit()
+    return 201
+
+
 def consume() -> None:
     consumer = Consumer({"bootstrap.servers": "localhost:9092", "group.id": "billing", "enable.auto.commit": False,
                          "auto.offset.reset": "latest" if DESIGN == "latest" and not FIXED else "earliest",
                          "session.timeout.ms": 10000, "fetch.wait.max.ms": 5000})
-    consumer.subscribe(["orders"])
+    consumer.subscribe(["orders"])  # bug: latest
     while True:
-        if (message := consumer.poll(5.0)) is None or message.error():  # bug: latest
+        if (message := consumer.poll(5.0)) is None or message.error():
             continue
         while not bill(message.value()):
             time.sleep(5)

@@ -50,6 +50,12 @@ def row(order: Order) -> None:
     execute("INSERT INTO invoices (order_id) SELECT %(id)s" + unless_there, order)
 
 
+def dated(order: Order) -> None:
+    """Skips an order from the future."""
+    if order["time"] < time.time():
+        row(order)
+
+
 def counter(order: Order) -> None:
     unless_there = " WHERE NOT EXISTS (SELECT 1 FROM orders WHERE id = %(id)s)" if IDEMPOTENT else ""
     units = execute("SELECT units FROM stock", order).fetchone()[0] if "read-first" in OPTIONS else "units"
@@ -163,7 +169,7 @@ def handle(topic: str, value: bytes) -> None:
         if "crash-on-malformed" in OPTIONS:
             raise
         return
-    writes = (row, counter, price, named, cancel, book, sell, notify, transact, enveloped, total, call, redis, nothing)
+    writes = (row, dated, counter, price, named, cancel, book, sell, notify, transact, enveloped, total, call, redis, nothing)
     write = {each.__name__: each for each in writes}[EFFECT]
     while True:
         try:

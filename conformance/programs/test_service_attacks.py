@@ -63,6 +63,7 @@ def line_of(finding: Report, folder: pathlib.Path) -> str:
     ("two_relays", "race", "topic orders", "while another copy runs"),
     ("leader_ack", "lost", "topic orders", "crashes during"),
     ("lazy_commit", "lost", "table shop.orders", "loses power"),
+    ("ignored_commit", "lost", "table shop.orders", "for the commit of"),
     ("latest", "lost", "stub payments-stub POST /charges", "first commit"),
     ("no_timeout", "stuck", "stub payments-stub POST /charges", "never answers"),
 ])

@@ -85,6 +85,11 @@ def test_a_get_and_a_transactions_output_are_effects(project: Project, design: s
     assert (harm, place) in harms(project.use(design).test(RECORD, code=1))
 
 
+def test_a_date_that_the_second_clock_of_learning_refuses_hides_no_loss(project: Project) -> None:
+    report = project.use("worker dated commit-first").test('orders={"id": 1, "time": 1699000000}', code=1)
+    assert harms(report) == {("lost", "table shop.invoices")}
+
+
 def test_a_sold_out_stock_is_no_finding_and_excuses_no_loss(project: Project) -> None:
     assert any("status=sold out" in each for each in project.use("worker sell").test(RECORD, code=0)["not_checked"])
     assert harms(project.use("worker sell commit-first").test(code=1)) == {("lost", "table shop.orders")}

@@ -118,6 +118,13 @@ class RaceAttack {
     auto trial = reference_;
     trial.plan.inputs.back().update.clear();
     trial.plan.race = pair.race;
+    // Where equal inputs leave different numbers of items, so do two runs of one order.
+    for (auto* input : {&trial.plan.inputs.back(), &trial.plan.race->second}) {
+      for (auto& effect : input->effects) {
+        if (effect.gap == effects::Gap::count_varies && effect.is_own())
+          effect = {.place = effect.place, .check = Effect::Check::ignore};
+      }
+    }
     trial.adapt = copies_as(1);
     // The input before the race has long ended then.
     if (!pair.sql.empty())

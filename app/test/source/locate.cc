@@ -81,8 +81,8 @@ class Locator {
       if (!files_.contains(step.program) || !nodes.insert(step.node).second) continue;
       std::vector<OwnSite> sites;
       for (const auto& site : run.call_sites) {
-        if (site.node != step.node || site.at < second->at || site.at >= std::next(second)->at)
-          continue;
+        const bool is_early = site.at < second->at && site.kind != CallSite::Kind::subscribe;
+        if (site.node != step.node || is_early || site.at >= std::next(second)->at) continue;
         if (!site.frames.empty()) with_agent_.insert(step.program);
         const auto source = files_.at(step.program).own_frame(site.frames);
         if (source || site.kind == CallSite::Kind::bytes)

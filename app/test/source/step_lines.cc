@@ -22,7 +22,9 @@ Sites sites_before(const effects::Step& step, Sites sites) {
       sites.begin()));
 }
 
-bool has_line(const OwnSite& site) { return !site.source.file.empty(); }
+bool has_line(const OwnSite& site) {
+  return !site.source.file.empty() && site.kind != SiteKind::subscribe;
+}
 
 /// Hands out the sites of one kind in their order, because a library does that work later.
 class Backlog {
@@ -62,6 +64,11 @@ std::vector<SourceLine> lines_of_steps(const std::vector<effects::Step>& steps,
   std::vector<SourceLine> lines;
   for (const auto& step : steps) {
     const auto before = sites_before(step, sites);
+    if (step.kind == StepKind::fetch) {
+      const auto subscription = std::ranges::find(before, SiteKind::subscribe, &OwnSite::kind);
+      lines.push_back(subscription == before.end() ? SourceLine() : subscription->source);
+      continue;
+    }
     const bool is_commit = step.kind == StepKind::commit || step.kind == StepKind::end_transaction;
     auto line = step.kind == StepKind::produce ? sends.take(before)
                 : step.kind == StepKind::sql   ? stores.take(before)
@@ -71,9 +78,7 @@ std::vector<SourceLine> lines_of_steps(const std::vector<effects::Step>& steps,
     const auto next = std::find_if(sites.begin() + std::ssize(before), sites.end(), has_line);
     // Auto-commit runs seconds later, while the program polls.
     if (line.file.empty() && is_commit && !lines.empty()) line = lines.back();
-    if (line.file.empty() && last != before.rend() &&
-        (step.kind != StepKind::fetch || next == sites.end()))
-      line = last->source;
+    if (line.file.empty() && last != before.rend()) line = last->source;
     if (line.file.empty() && next != sites.end()) line = next->source;
     lines.push_back(line);
   }

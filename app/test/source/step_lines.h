@@ -17,7 +17,7 @@ struct OwnSite {
 
 /// A line for each step. Both lists are of one node, in the order of their times.
 /// A step that a framework takes, such as a commit after a listener, gets the line before it.
-/// Invariant: if any site has a line, every step has one.
+/// A fetch has the line that subscribes, or none.
 std::vector<SourceLine> lines_of_steps(const std::vector<effects::Step>& steps,
                                        const std::vector<OwnSite>& sites);
 

@@ -48,7 +48,9 @@ TEST(StepLines, AFlushHasTheLineThatStoredItsFirstEntity) {
 TEST(StepLines, AFrameworksStepsBorrowTheNearestLine) {
   EXPECT_EQ(lines({{Kind::fetch, 1ms}, {Kind::sql, 3ms}, {Kind::commit, 5s}},
                   {site(Site::call, 2ms, 10), site(Site::call, 4s, 99)}),
-            (Lines{10, 10, 10}));
+            (Lines{0, 10, 10}));
+  EXPECT_EQ(lines({{Kind::fetch, 1s}, {Kind::sql, 2s}}, {site(Site::subscribe, 1ms, 5)}),
+            (Lines{5, 0}));
   EXPECT_EQ(lines({{Kind::sql, 3ms}}, {}), Lines{0});
 }
 

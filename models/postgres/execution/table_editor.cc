@@ -79,7 +79,14 @@ std::string TableEditor::unused_name(const std::vector<std::string>& columns,
       cut_name(longer, longer.size() - 1);
     }
     auto name = first + second + last;
-    if (!has_constraint(name) && !has_index(name) && !is_relation(context_, {table.schema, name}))
+    // A renamed table keeps the names of its constraints, and PostgreSQL avoids those of the whole schema.
+    const auto is_in_other = [&](const auto& other) {
+      return other->oid != table.oid && other->schema == table.schema &&
+             (std::ranges::count(other->checks, name, &CheckDefinition::name) > 0 ||
+              std::ranges::count(other->foreign_keys, name, &ForeignKeyDefinition::name) > 0);
+    };
+    if (!has_constraint(name) && !has_index(name) && !is_relation(context_, {table.schema, name}) &&
+        std::ranges::none_of(context_.tables(), is_in_other))
       return name;
   }
 }

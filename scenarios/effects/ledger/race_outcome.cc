@@ -39,13 +39,7 @@ class PlaceRules {
   }
 
   /// A second PUT changes nothing, and a second record does only where the race says so.
-  bool counts(const Item& item) const {
-    const auto is_free = [&item](const Effect& each) {
-      return each.gap == Gap::count_varies ||
-             (each.check == Effect::Check::may_repeat && !is_topic(item.place));
-    };
-    return std::ranges::none_of(effects_, is_free);
-  }
+  bool counts(const Item& item) const { return is_topic(item.place) || !may_repeat(); }
 
   bool may_repeat() const {
     return std::ranges::count(effects_, Effect::Check::may_repeat, &Effect::check) > 0;

@@ -134,6 +134,7 @@ struct CallSite {
     send,       // of a Kafka record
     commit,     // of offsets, or of a Kafka transaction
     store,      // of an entity, which an ORM writes later
+    subscribe,  // of a consumer
     goroutine,  // in a dump of all stacks
     bytes       // no stack
   };
@@ -152,6 +153,7 @@ struct Observation {
   std::vector<Step> steps{};
   std::map<std::string, ProgramStart> programs{};
   std::vector<std::string> missing_topics{};
+  std::vector<std::string> late_topics{};  // that a broker has created for an input
   std::vector<std::string> tables{};
   std::vector<Sample> own_records{};         // the first that programs wrote to each topic
   std::vector<std::string> unreadable{};     // stores, with the reason
@@ -168,10 +170,10 @@ struct Observation {
   std::map<std::string, bool> failed_connectors{};  // whether the task is still FAILED
   RacedInputs raced{};
   std::vector<CallSite> call_sites{};
-  LOGQUAKE_FIELDS(sent, first_input, refused, items, steps, programs, missing_topics, tables,
-                  own_records, unreadable, stores, key_columns, prepared, has_fault_in_preparation,
-                  failed_setup, fetchers, replicated_topics, skipped_partitions, postgres_servers,
-                  failed_connectors, raced, call_sites);
+  LOGQUAKE_FIELDS(sent, first_input, refused, items, steps, programs, missing_topics, late_topics,
+                  tables, own_records, unreadable, stores, key_columns, prepared,
+                  has_fault_in_preparation, failed_setup, fetchers, replicated_topics,
+                  skipped_partitions, postgres_servers, failed_connectors, raced, call_sites);
 
   /// What was there before belongs to no input.
   Duration first_marker() const { return prepared.empty() ? first_input : prepared.front().at; }

@@ -9,19 +9,24 @@
 
 namespace logquake::scenario::effects {
 
-void note_call_site(const sim::TraceEvent& event, Duration at, std::vector<CallSite>& sites) {
+void note_call_site(const sim::TraceEvent& event, Duration at, bool is_starting,
+                    std::vector<CallSite>& sites) {
   constexpr std::size_t most = 200'000;  // chosen: far above three inputs
   if (sites.size() >= most) return;
   if (const auto* output = event.as<ProgramOutput>()) {
+    const auto known = sites.size();
     note_printed_stack(output->line, {.node = std::string(event.node_name), .at = at}, sites);
-  } else if (!sites.empty() && event.as<ProgramBytesSent>() != nullptr) {
+    if (is_starting && sites.size() > known && sites.back().kind != CallSite::Kind::subscribe)
+      sites.pop_back();
+  } else if (!sites.empty() && !is_starting && event.as<ProgramBytesSent>() != nullptr) {
     sites.push_back({CallSite::Kind::bytes, std::string(event.node_name), at});
   }
 }
 
 void note_printed_stack(std::string_view line, CallSite site, std::vector<CallSite>& sites) {
   constexpr std::string_view tag = "logquake-site ";
-  constexpr auto kinds = std::to_array<std::string_view>({"call", "send", "commit", "store"});
+  constexpr auto kinds =
+      std::to_array<std::string_view>({"call", "send", "commit", "store", "subscribe"});
   // The program's own output may have begun the line.
   if (const auto start = line.find(tag); start != std::string_view::npos) {
     line.remove_prefix(start + tag.size());

@@ -10,8 +10,9 @@
 
 namespace logquake::scenario::effects {
 
-/// `event` is of a program's node.
-void note_call_site(const sim::TraceEvent& event, Duration at, std::vector<CallSite>& sites);
+/// `event` is of a program's node. Before the first input only subscriptions are kept.
+void note_call_site(const sim::TraceEvent& event, Duration at, bool is_starting,
+                    std::vector<CallSite>& sites);
 /// Reads "logquake-site send\tFILE:LINE\tFILE:LINE" of our agents, and the stack dump of Go.
 void note_printed_stack(std::string_view line, CallSite site, std::vector<CallSite>& sites);
 

@@ -5,6 +5,7 @@
 
 #include "harness/document/patterns.h"
 #include "models/broker/storage_facts.h"
+#include "models/broker/topic_facts.h"
 #include "models/connect/facts.h"
 #include "models/database/facts.h"
 #include "models/streams/facts.h"
@@ -45,10 +46,13 @@ void ProgramLog::on_fact(const sim::TraceEvent& event, Duration at) {
   note_rows(event, at);
   if (const auto* batch = event.as<kafka::BatchAppended>(); batch != nullptr && !batch->as_leader)
     add_once(observation_.replicated_topics, std::string(topic_part(batch->partition)));
+  if (const auto* created = event.as<kafka::TopicCreated>();
+      created != nullptr && created->automatic && at >= observation_.first_input)
+    add_once(observation_.late_topics, created->topic);
   if (event.node_name == test_client_node) return note_command(event, at);
   const auto program = programs_.find(event.node_name);
   if (program == programs_.end()) return note_model(event, at);
-  if (at >= observation_.first_input) note_call_site(event, at, observation_.call_sites);
+  note_call_site(event, at, at < observation_.first_input, observation_.call_sites);
   note_start(event, at, *program->second, is_tested(event.node_name),
              observation_.programs[program->second->name]);
   if (const auto* requested = event.as<TopicRequested>())

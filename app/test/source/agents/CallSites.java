@@ -19,6 +19,7 @@ public final class CallSites implements ClassFileTransformer {
   private static final String[][] WATCHED = {
     {"org/apache/kafka/clients/producer/KafkaProducer", "doSend", "send"},
     {"org/apache/kafka/clients/consumer/KafkaConsumer", "commitSync|commitAsync", "commit"},
+    {"org/apache/kafka/clients/consumer/KafkaConsumer", "subscribe", "subscribe"},
     {"org/hibernate/internal/SessionImpl", "persist|merge|remove|save|saveOrUpdate", "store"},
     {"io/lettuce/core/RedisChannelHandler", "dispatch", "call"},
     {"jdk/internal/net/http/HttpClientImpl", "send|sendAsync", "call"},
@@ -45,14 +46,15 @@ public final class CallSites implements ClassFileTransformer {
 
   @Override
   public byte[] transform(ClassLoader loader, String name, Class<?> old, ProtectionDomain domain, byte[] code) {
+    byte[] changed = null;
     try {
       for (String[] watched : WATCHED) {
-        if (watched[0].equals(name)) return new Wrapper(code).wrap(watched[1], watched[2]);
+        if (watched[0].equals(name)) changed = new Wrapper(changed == null ? code : changed).wrap(watched[1], watched[2]);
       }
     } catch (IOException unknownFormat) {
-      // The class stays as it is, and its steps get no line.
+      return null;  // the class stays as it is, and its steps get no line
     }
-    return null;
+    return changed;
   }
 
   /**

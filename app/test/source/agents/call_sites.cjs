@@ -26,6 +26,7 @@ function kindOf(library) {
   const isKafka = library.some((frame) => /kafka/i.test(fileOf(frame).split('/node_modules/').pop()));
   const called = library[library.length - 1].getFunctionName() || '';
   if (isKafka && /^(send|sendBatch|produce|emit|publish)$/.test(called)) return 'send';
+  if (isKafka && called === 'subscribe') return called;
   return isKafka && /commit/i.test(called) ? 'commit' : 'call';
 }
 

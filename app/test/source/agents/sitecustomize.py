@@ -11,7 +11,8 @@ from types import FrameType
 from typing import Any, Optional
 
 SENDS = {"produce", "produce_batch", "send", "send_and_wait", "send_batch"}
-COMMITS = {"commit", "commit_async", "store_offsets", "commit_transaction"}
+OTHERS = {"commit": "commit", "commit_async": "commit", "store_offsets": "commit", "commit_transaction": "commit",
+          "subscribe": "subscribe"}
 HERE = os.path.dirname(__file__)
 LIBRARIES = (HERE, "<", sysconfig.get_path("stdlib"))
 last_line = ""
@@ -39,7 +40,7 @@ def kind_of(module: str, function: str) -> str:
     """confluent-kafka's classes are in the module cimpl."""
     if function in SENDS and ("cimpl" in module or ("kafka" in module and "producer" in module)):
         return "send"
-    return "commit" if function in COMMITS and ("cimpl" in module or "kafka" in module) else "call"
+    return OTHERS.get(function, "call") if "cimpl" in module or "kafka" in module else "call"
 
 
 def report(kind: str, frame: Optional[FrameType]) -> None:
@@ -57,7 +58,7 @@ def report(kind: str, frame: Optional[FrameType]) -> None:
 def on_event(frame: FrameType, event: str, argument: Any) -> None:
     if event == "c_call":
         name = argument.__name__
-        owners = type(argument.__self__).__mro__ if name in SENDS or name in COMMITS else ()
+        owners = type(argument.__self__).__mro__ if name in SENDS or name in OTHERS else ()
         kind = kind_of(" ".join(each.__module__ for each in owners), name)
         if kind != "call" or is_own(frame.f_code.co_filename):
             report(kind, frame)
