@@ -2,6 +2,7 @@
 add_library(logquake_config
   client_libraries.cc
   client_names.cc
+  cluster_import.cc
   code/client_options.cc
   code/code_blocks.cc
   code/code_settings.cc
@@ -36,6 +37,7 @@ add_library(logquake_config
   edits/code_edits.cc
   edits/setting_edits.cc
   import.cc
+  import_site.cc
   importers.cc
   observed_clients.cc
   program_environment.cc

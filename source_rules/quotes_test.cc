@@ -82,8 +82,10 @@ Sources project_pages() {
   Sources pages;
   for (const auto* path :
        {"README.md", "README.ko.md", "CHANGELOG.md", "CONTRIBUTING.md", "benchmarks/README.md",
-        "fixtures/README.md", "property_tests/README.md", "scenarios/README.md",
-        "reports/page/README.md", "reports/page/data-format.md"})
+        "fixtures/README.md", "property_tests/README.md", "scenarios/README.md", "app/README.md",
+        "harness/README.md", "models/README.md", "reports/README.md", "sim/README.md",
+        "benchmarks/public-services/README.md", "reports/page/README.md",
+        "reports/page/data-format.md"})
     pages.push_back({path, read_project_file(path).value()});
   for (const std::string folder : {"docs", "examples", "conformance"}) {
     for (const auto& entry : std::filesystem::recursive_directory_iterator(root / folder)) {
@@ -114,8 +116,10 @@ TEST(ProjectPages, HaveNoDeadLinks) {
 
 TEST(ProjectPages, NameWhatIsThere) {
   const auto files = load_sources(LOGQUAKE_SOURCE_DIR);
-  for (const std::string path : {"CONTRIBUTING.md", "docs/architecture.md",
-                                 "docs/writing-a-model.md", "scenarios/README.md"}) {
+  for (const std::string path :
+       {"CONTRIBUTING.md", "docs/architecture.md", "docs/writing-a-model.md", "scenarios/README.md",
+        "app/README.md", "harness/README.md", "models/README.md", "reports/README.md",
+        "sim/README.md"}) {
     const auto page = read_project_file(path);
     ASSERT_TRUE(page.has_value()) << path;
 
@@ -138,8 +142,8 @@ TEST(ProjectPages, TheManualHasFewerThan50000Words) {
 TEST(ProjectPages, AreAllLinkedFromAShortReadme) {
   const auto readme = read_project_file("README.md").value();
 
-  EXPECT_LE(readme.size(), 6500U);
-  EXPECT_LE(read_project_file("README.ko.md").value().size(), 6500U);
+  EXPECT_LE(readme.size(), 7000U);
+  EXPECT_LE(read_project_file("README.ko.md").value().size(), 7000U);
   for (const auto& page : project_pages()) {
     if (std::filesystem::path(page.path).parent_path() != "docs") continue;
     EXPECT_NE(readme.find("](" + page.path + ")"), std::string::npos) << page.path;

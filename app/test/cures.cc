@@ -59,15 +59,19 @@ Cure cure_for(const Attacks& attacks, const StepFault& fault, const Deviation& f
   }
   const bool was_executed = fault.kind == FaultKind::lost_reply || fault.kind == FaultKind::sigterm;
   if (!attacks.input().update.empty() && failure.has(Reason::unfinished)) return Cure::keep_order;
-  if (failure.was_redelivered &&
+  const auto is_own_commit = [&step](const Step& each) {
+    return each.kind == commit && each.program == step.program;
+  };
+  const bool commits = std::ranges::any_of(steps, is_own_commit);
+  // An encoded record hides its marker, but a kill before the commit is sure to bring it again.
+  const bool comes_again =
+      fault.kind == FaultKind::kill && commits && !attacks.follows(fault.step, commit);
+  if ((failure.was_redelivered || comes_again) &&
       (has_written || (was_executed && (step.kind == sql || step.kind == store))))
     return Cure::mark_last;
   if (is_error && !attacks.follows(fault.step, commit))
     return step.kind == produce ? Cure::await_and_do_not_skip : Cure::do_not_skip;
-  const auto is_own_commit = [&step](const Step& each) {
-    return each.kind == commit && each.program == step.program;
-  };
-  return std::ranges::any_of(steps, is_own_commit) ? Cure::commit_later : Cure::start_earliest;
+  return commits ? Cure::commit_later : Cure::start_earliest;
 }
 
 std::string text_of(Cure cure) {

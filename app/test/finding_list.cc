@@ -57,12 +57,16 @@ FindingList::Entry FindingList::entry_of(const Deviation& failure, const Attempt
               .example = attempt.trial,
               .input = result_.inputs.size() - 1,
               .step = attempt.step};
+  if (failure.differences.empty()) return entry;
   const auto hit = static_cast<std::size_t>(std::max<std::int64_t>(attempt.step, 1) - 1);
-  const bool is_surplus = failure.kind == Deviation::Kind::duplicated ||
-                          (failure.kind == Deviation::Kind::race &&
-                           (entry.cure == Cure::claim_rows || attempt.step == 0));
-  if (const auto* writer =
-          is_surplus ? writer_of(failure.differences.front().place, steps_, hit) : nullptr) {
+  const auto* writer = writer_of(failure.differences.front().place, steps_, hit);
+  if (writer == nullptr) return entry;
+  const bool is_repeated_work =
+      failure.kind == Deviation::Kind::race &&
+      (attempt.step == 0 || (entry.cure == Cure::claim_rows && writer->program == attempt.program));
+  // The line of a response says nothing about what is missing after it.
+  const bool is_at_reply = attempt.step > 0 && steps_.at(hit).kind == Step::Kind::reply;
+  if (failure.kind == Deviation::Kind::duplicated || is_repeated_work || is_at_reply) {
     entry.step = writer - steps_.data() + 1;
     if (entry.program.empty()) entry.program = writer->program;
   }

@@ -14,7 +14,8 @@ namespace logquake::scenario::service_test {
 struct SourceLine {
   std::string file{};  // relative to the current folder, if it is in there; empty: not known
   std::int64_t line = 0;
-  LOGQUAKE_FIELDS(file, line);
+  std::string caller{};  // "shop.py:12", likewise; the line may be in a helper that all steps share
+  LOGQUAKE_FIELDS(file, line, caller);
 
   bool operator==(const SourceLine&) const = default;
 };

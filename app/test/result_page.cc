@@ -103,8 +103,11 @@ std::string code_html(const TestFinding& finding) {
     lines += format("<{0}>{1}</{0}>", is_it ? "mark" : "span", html_escaped(line));
   }
   return format(
-      R"(<p><b>At:</b> <code>{}:{}</code>, {}</p><pre class="code" tabindex="0">{}</pre>)",
+      R"(<p><b>At:</b> <code>{}:{}</code>, {}{}</p><pre class="code" tabindex="0">{}</pre>)",
       html_escaped(finding.source.file), finding.source.line, html_escaped(finding.source_step),
+      finding.source.caller.empty()
+          ? ""
+          : format("; called from <code>{}</code>", html_escaped(finding.source.caller)),
       lines);
 }
 
@@ -131,8 +134,7 @@ std::string finding_html(const TestFinding& finding, std::size_t number) {
       number, number, html_escaped(title_of(finding)),
       finding.step > 0 ? format(" at step {}", finding.step) : "", html_escaped(finding.fault),
       html_escaped(finding.state), interleaving_html(finding.interleaving) + code_html(finding),
-      finding.cure.empty() ? ""
-                           : format("<p><b>Usual cure:</b> {}</p>", html_escaped(finding.cure)),
+      finding.cure.empty() ? "" : format("<p><b>Usual fix:</b> {}</p>", html_escaped(finding.cure)),
       others.empty() ? "" : others + "</details>", html_escaped(finding.replay),
       finding.accept.empty()
           ? ""

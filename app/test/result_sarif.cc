@@ -41,7 +41,7 @@ std::string sarif_of(const TestResult& result) {
       rules.push_back({{"id", id}, {"shortDescription", {{"text", "Delivery bug: " + name}}}});
     }
     const auto text = format("{}: {}: {}.{}", title_of(each), each.fault, each.state,
-                             each.cure.empty() ? "" : format(" Cure: {}.", each.cure));
+                             each.cure.empty() ? "" : format(" Fix: {}.", each.cure));
     // Code scanning refuses a result without a location.
     const auto source = each.source.file.empty() ? SourceLine{result.scenario, 1} : each.source;
     results.push_back({{"ruleId", id},

@@ -71,8 +71,9 @@ class Screen {
           format("{}: {}{}", title_of(each), each.fault, was_full ? more : ""));
       if (!was_full) continue;
       if (!each.source.file.empty()) text += format("   at:     {}\n", location_of(each));
+      if (!each.source.caller.empty()) text += format("   from:   {}\n", each.source.caller);
       add("   state:  ", each.state);
-      if (!each.cure.empty()) add("   cure:   ", each.cure);
+      if (!each.cure.empty()) add("   fix:    ", each.cure);
       text += format("   replay: {}\n", each.replay);
       if (!each.accept.empty()) text += format("   if it is intended: {}\n", each.accept);
     }
@@ -144,7 +145,7 @@ report::CampaignSummary summary_of(const TestResult& result) {
         format("{}: {}: {}", each.checker == report::effects_checker ? each.harm : each.checker,
                each.fault, each.state);
     auto story = each.source.file.empty() ? "" : format("at: {}\n", location_of(each));
-    if (!each.cure.empty()) story += format("cure: {}\n", each.cure);
+    if (!each.cure.empty()) story += format("fix: {}\n", each.cure);
     if (!each.accept.empty()) story += format("if it is intended: {}\n", each.accept);
     own.failures.push_back({each.input, message, report::Verdict::violated,
                             std::ssize(each.other_faults) + 1, 1, message, story, each.replay,

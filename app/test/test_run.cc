@@ -206,7 +206,7 @@ int test_with(Workbench& bench, TestResult result, const std::vector<Sample>& sa
   }
   if (!inputs.empty())
     result.not_checked.emplace_back(
-        "the loss of several servers, and disk faults: `hunt` and `advise` try those");
+        "servers that hang, or fail together: `hunt` and `advise` try those");
   auto masking = masking_of(bench, *given);
   result.io(masking);
   std::vector<NamedFile> files;

@@ -73,7 +73,7 @@ def test_a_dead_letter_fails_until_it_is_accepted_and_only_if_it_has_the_input(p
 
 def test_a_changelog_is_compared_by_its_last_value(project: Project) -> None:
     report = project.use("worker total").test(RECORD, code=1)
-    assert harms(report) == {("duplicated", "topic totals by key")}
+    assert harms(report) == {("duplicated", "topic totals by key"), ("race", "topic totals by key")}
     assert "value=200 instead of 100" in report["findings"][0]["state"]
 
 

@@ -156,6 +156,6 @@ def test_a_peer_that_remembers_prevents_a_false_duplicate(tmp_path: pathlib.Path
     project = Project(tmp_path)
     blank = start(project, f"--sample={RECORD}", "--", "python3", "app.py")
     assert "KeyError: 'events'" in blank and "--peer 'jobs={...}'" in blank
-    passed = start(project, f"--sample={RECORD}", f"--peer=jobs={peer}", "--", "python3", "app.py", code=0)
+    passed = start(project, f"--sample={RECORD}", f"--peer=jobs={peer}", "--set=program.0.copies=1", "--", "python3", "app.py", code=0)
     assert "POST /jobs/" in passed
     assert not (tmp_path / "logquake-app.repairs.toml").exists()

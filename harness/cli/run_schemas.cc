@@ -140,7 +140,8 @@ constexpr std::string_view test_schema = R"json({
   "$defs": {
     "texts": {"type": "array", "items": {"type": "string"}},
     "source": {"type": "object", "required": ["file", "line"], "description": "an empty file: not known",
-      "properties": {"file": {"type": "string"}, "line": {"type": "integer"}}},
+      "properties": {"file": {"type": "string"}, "line": {"type": "integer"},
+        "caller": {"type": "string", "description": "FILE:LINE that has called it, or empty"}}},
     "runs": {"type": "array", "items": {
       "type": "object", "required": ["fault", "outcome", "state", "finding"],
       "properties": {"fault": {"type": "string"}, "state": {"type": "string"},

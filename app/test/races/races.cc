@@ -177,8 +177,14 @@ class RaceAttack {
     trial.plan.race->counts_repeats = true;
     auto run = std::move(log_.bench.run({trial}, "two copies").front());
     if (!has_failure(run) && run.doubt.empty()) return std::move(run.observation);
-    const auto is_surplus = [](const report::Difference& each) {
-      return each.reason == report::Difference::Reason::too_many;
+    const auto is_surplus = [this](const report::Difference& each) {
+      const auto further = parse_number<double>(each.found).value_or(0) -
+                           parse_number<double>(each.expected).value_or(0);
+      const auto has_moved_too_far = [&](const Effect& effect) {
+        return effect.place == each.place && effect.field == each.field && effect.by * further > 0;
+      };
+      return each.reason == report::Difference::Reason::too_many ||
+             std::ranges::any_of(attacks_.input().effects, has_moved_too_far);
     };
     // Otherwise it keeps its state in memory, or cannot start twice, and is not meant to.
     if (run.deviations.empty() ||
@@ -187,24 +193,37 @@ class RaceAttack {
       leave_out("on two copies, which differ from one without any overlap", run);
       return std::nullopt;
     }
-    const auto fault = format("two copies get {}, one after the other", pair.title);
-    const auto cure = pair.is_same_input && !repeats_for_one_input(run.observation)
-                          ? Cure::idempotency_key
-                          : Cure::claim_rows;
+    const auto repeated = step_of_both_copies(run.observation);
+    const auto cure = pair.is_same_input && !repeated ? Cure::idempotency_key : Cure::claim_rows;
     log_.tested().other_runs.push_back(log_.record(
-        run, {.trial = trial, .fault = fault, .cure = [cure](const Deviation&) { return cure; }}));
+        run,
+        {trial,
+         repeated ? format("two copies of {} both do \"{}\"", repeated->program, repeated->title)
+                  : format("two copies get {}, one after the other", pair.title),
+         repeated ? number_of(*repeated) : 0, repeated ? repeated->program : "",
+         [cure](const Deviation&) { return cure; }}));
     return std::nullopt;
   }
 
-  /// Whether both copies have taken one step of the input before the race.
-  bool repeats_for_one_input(const Observation& run) const {
+  /// The first write that both copies have made for the one input before the race.
+  std::optional<Step> step_of_both_copies(const Observation& run) const {
     const auto steps = steps_between(run.first_input, start_of(run), attacks_.input(), run);
-    return std::ranges::any_of(steps, [&steps](const Step& one) {
+    const auto found = std::ranges::find_if(steps, [&steps](const Step& one) {
       return one.is_write() && std::ranges::any_of(steps, [&one](const Step& other) {
                return other.title == one.title && other.program == one.program &&
                       other.node != one.node;
              });
     });
+    return found == steps.end() ? std::nullopt : std::optional(*found);
+  }
+
+  /// Of that step in the input's diagram, from 1; zero if it has none.
+  std::int64_t number_of(const Step& step) const {
+    const auto& steps = attacks_.steps();
+    const auto found = std::ranges::find_if(steps, [&step](const Step& each) {
+      return each.program == step.program && each.title == step.title;
+    });
+    return found == steps.end() ? 0 : found - steps.begin() + 1;
   }
 
   static Duration start_of(const Observation& run) {
@@ -257,9 +276,6 @@ class RaceAttack {
     const auto waits = format("{} waits {} s before {}", hold.step.node, hold_ / 1s, hold.what());
     const auto attempt_of = [&](const Trial& tried, const Observation& seen, std::string fault,
                                 Cure cure) {
-      const auto step = std::ranges::find_if(attacks_.steps(), [&hold](const Step& each) {
-        return each.program == hold.step.program && each.title == hold.step.title;
-      });
       // Without overlap, the second input comes after these steps.
       const auto end = tried.plan.race->overlap > 0s ? Duration::max() : hold.at + hold_ + 1s;
       auto raced = seen.steps;
@@ -269,7 +285,7 @@ class RaceAttack {
       raced.resize(std::min<std::size_t>(raced.size(), 60));
       return Attempt{tried,
                      std::move(fault),
-                     step == attacks_.steps().end() ? 0 : step - attacks_.steps().begin() + 1,
+                     number_of(hold.step),
                      hold.step.program,
                      [cure](const Deviation&) { return cure; },
                      interleaving_of(raced, own, hold.step, hold.at, hold_)};

@@ -58,9 +58,11 @@ class Locator {
 
  private:
   static SourceLine shown(SourceLine source) {
-    const auto relative =
-        std::filesystem::path(source.file).lexically_relative(std::filesystem::current_path());
-    if (!relative.empty() && *relative.begin() != "..") source.file = relative;
+    for (auto* path : {&source.file, &source.caller}) {
+      const auto relative =
+          std::filesystem::path(*path).lexically_relative(std::filesystem::current_path());
+      if (!relative.empty() && *relative.begin() != "..") *path = relative;
+    }
     return source;
   }
 
@@ -120,7 +122,8 @@ class Locator {
       };
       return trial;
     };
-    if (with_agent_.contains(step.program) || (step.peer == "Kafka" && step.broker.empty()))
+    if (with_agent_.contains(step.program) || step.kind == Step::Kind::fetch ||
+        (step.peer == "Kafka" && step.broker.empty()))
       return {};
     const auto runs =
         log_.bench.run({dump_at(steps_.front().at - 1s, false), dump_at(step.at + 10ms, true)},

@@ -35,14 +35,21 @@ SourceFiles::SourceFiles(fs::path project, Value program)
     : project_(std::move(project)), program_(std::move(program)) {}
 
 std::optional<SourceLine> SourceFiles::own_frame(const std::vector<std::string>& frames) {
+  std::optional<SourceLine> own;
   for (const auto& frame : frames) {
     const auto colon = frame.rfind(':');
     const auto path = frame.substr(0, colon);
     const auto line = parse_number<std::int64_t>(frame.substr(colon + 1));
     if (!found_.contains(path)) found_[path] = find(path);
-    if (line && !found_.at(path).empty()) return SourceLine{found_.at(path), *line};
+    if (!line || found_.at(path).empty()) continue;
+    if (!own) {
+      own = {found_.at(path), *line};
+    } else if (own->file != found_.at(path) || own->line != *line) {
+      own->caller = format("{}:{}", found_.at(path), *line);
+      break;
+    }
   }
-  return std::nullopt;
+  return own;
 }
 
 std::string SourceFiles::find(const std::string& path) {

@@ -17,7 +17,8 @@ class SourceFiles {
   /// `program` is a [[program]] with absolute paths.
   SourceFiles(std::filesystem::path project, Value program);
 
-  /// The innermost frame that is in the project, and in none of its libraries. Its file is absolute.
+  /// The innermost frame that is in the project, and in none of its libraries, with the next such frame.
+  /// Its paths are absolute.
   /// A frame is "/app/shop.py:41", "com/example/Shop.java:41", or Go's "example.com/shop/main.go:41".
   std::optional<SourceLine> own_frame(const std::vector<std::string>& frames);
 

@@ -36,6 +36,8 @@ TEST(SourceFiles, FindTheProgramsOwnFileAndNoLibrarys) {
     EXPECT_EQ(found ? fs::path(found->file).lexically_relative(root).string() : "", expected)
         << frame;
   }
+  EXPECT_EQ(files.own_frame({"/app/app.py:3", "/usr/lib/x.py:1", "/app/app.py:9"})->caller,
+            (root / "worker/app.py:9").string());
   EXPECT_EQ(code_around({root / "go/go.mod", 1}),
             std::vector<std::string>{"   1  module example.com/shop"});
   fs::remove_all(root);

@@ -220,7 +220,13 @@ void ItemLog::read_tables(Items& items, Observation& observation) const {
 
 void ItemLog::read_topics(Observation& observation) const {
   ledger::ItemParts parts(simulation_);
-  const auto lags = lag_->behind();
+  auto lags = lag_->behind();
+  // The last one is blamed, and a consumer that writes nothing explains no missing effect.
+  std::ranges::stable_partition(lags, [&observation](const auto& lag) {
+    return std::ranges::none_of(observation.steps, [&lag](const Step& each) {
+      return each.program == lag.program && each.is_write();
+    });
+  });
   std::map<std::pair<std::string, std::string>, Item> keys;
   for (const auto& fates : ledger_->fates_now()) {
     const auto& records = fates.records();

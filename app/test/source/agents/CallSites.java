@@ -34,7 +34,10 @@ public final class CallSites implements ClassFileTransformer {
 
   public static void note(String kind) throws IOException {
     StringBuilder line = new StringBuilder("logquake-site ").append(kind);
+    // A framework subscribes far below main(), whose line says nothing about the consumer.
+    int left = kind.equals("subscribe") ? 5 : Integer.MAX_VALUE;
     for (StackTraceElement frame : new Throwable().getStackTrace()) {
+      if (--left < 0) break;
       String name = frame.getClassName();
       int dot = name.lastIndexOf('.');
       if (frame.getLineNumber() <= 0 || name.startsWith("java.") || name.equals("CallSites")) continue;

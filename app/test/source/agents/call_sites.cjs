@@ -30,12 +30,12 @@ function kindOf(library) {
   return isKafka && /commit/i.test(called) ? 'commit' : 'call';
 }
 
-// The line in TypeScript, and then that in the generated file.
-function linesOf(frame) {
+// In TypeScript, if there is a source map.
+function lineOf(frame) {
   const map = findSourceMap(frame.getFileName());
   const entry = map && map.findEntry(frame.getLineNumber() - 1, frame.getColumnNumber() - 1);
-  const own = `${fileOf(frame)}:${frame.getLineNumber()}`;
-  return entry && entry.originalSource ? `${pathOf(entry.originalSource)}:${entry.originalLine + 1}\t${own}` : own;
+  if (entry && entry.originalSource) return `${pathOf(entry.originalSource)}:${entry.originalLine + 1}`;
+  return `${fileOf(frame)}:${frame.getLineNumber()}`;
 }
 
 function report() {
@@ -43,7 +43,7 @@ function report() {
   const at = frames.findIndex(isOwn);
   if (at <= 0) return;
   const kind = kindOf(frames.slice(0, at));
-  const line = `logquake-site ${kind}\t${linesOf(frames[at])}\n`;
+  const line = `logquake-site ${kind}\t${frames.filter(isOwn).slice(0, 2).map(lineOf).join('\t')}\n`;
   if (kind !== 'call' || line !== lastLine) writeSync(2, line);
   lastLine = line;
 }

@@ -45,11 +45,14 @@ def kind_of(module: str, function: str) -> str:
 
 def report(kind: str, frame: Optional[FrameType]) -> None:
     global last_line
-    while frame is not None and not is_own(frame.f_code.co_filename):
+    own: list[str] = []
+    while frame is not None and len(own) < 2:
+        if is_own(frame.f_code.co_filename):
+            own.append(f"\t{os.path.abspath(frame.f_code.co_filename)}:{frame.f_lineno}")
         frame = frame.f_back
-    if frame is None:
+    if not own:
         return
-    line = f"logquake-site {kind}\t{os.path.abspath(frame.f_code.co_filename)}:{frame.f_lineno}\n"
+    line = f"logquake-site {kind}{''.join(own)}\n"
     if kind != "call" or line != last_line:
         os.write(2, line.encode(errors="replace"))
     last_line = line
