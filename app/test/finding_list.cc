@@ -43,7 +43,9 @@ bool is_same_bug(const FindingList::Entry& known, const FindingList::Entry& next
   if (next.failure.kind != Deviation::Kind::stuck &&
       (known.failure.is_diverted() || next.failure.is_diverted()))
     return is_alike;
-  return known.cure == next.cure && known.program == next.program &&
+  // Which of several writes is missing depends on the fault, and so does the wording of the fix.
+  const bool is_half_done = next.failure.kind == Deviation::Kind::half_done;
+  return (known.cure == next.cure || is_half_done) && known.program == next.program &&
          (is_alike || known.example.plan.inputs.back().sample.title() ==
                           next.example.plan.inputs.back().sample.title());
 }

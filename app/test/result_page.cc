@@ -22,8 +22,8 @@ constexpr std::string_view test_style = R"css(
 .code { margin:.5rem 0; padding:.4rem 0; border:1px solid var(--line); border-radius:6px; white-space:pre; overflow-x:auto; }
 .code span, .code mark { display:block; padding:0 .6rem; } .code mark { background:none; color:var(--bad); font-weight:700; }
 .race { max-width:44rem; margin:.5rem 0; table-layout:fixed; } .race th, .race td { text-align:left; white-space:normal; overflow-wrap:anywhere; }
-.sequence { min-width:68rem; table-layout:fixed; } .sequence th, .sequence td { padding:0 .15rem; border:0; text-align:center; vertical-align:middle; overflow-wrap:normal; }
-.sequence thead th { width:4.4rem; } .sequence thead th:first-child { width:auto; }
+.sequence { min-width:64rem; table-layout:fixed; } .sequence th, .sequence td { padding:0 .15rem; border:0; text-align:center; vertical-align:middle; overflow-wrap:normal; }
+.sequence thead th { width:4.9rem; } .sequence thead th:first-child { width:auto; }
 .lanes { display:grid; grid-template-columns:repeat(calc(2 * var(--lanes)),minmax(0,1fr)); }
 thead .lanes b { grid-column:span 2; margin:0 .2rem; padding:.3rem .1rem; border:2px solid var(--accent); border-radius:6px; color:var(--ink); overflow-wrap:anywhere; }
 tbody .lanes { padding:.5rem 0; background:linear-gradient(90deg,transparent calc(50% - 1px),var(--line) 0 calc(50% + 1px),transparent 0) 0 0/calc(100% / var(--lanes)) 100%; }
@@ -56,12 +56,18 @@ std::string diagram_html(const TestedInput& input) {
     add_once(lanes, step.from);
     add_once(lanes, step.to);
   }
+  std::vector<std::string> faults(fault_names.begin(), fault_names.end());
+  std::erase_if(faults, [&steps](const std::string& name) {
+    return std::ranges::none_of(steps, [&name](const TestedStep& step) {
+      return std::ranges::count(step.faults, name, &FaultOutcome::fault) > 0;
+    });
+  });
   auto html = format(
       R"(<div class="card wide" tabindex="0"><table class="sequence" style="--lanes:{}"><thead><tr><th><div class="lanes">)",
       lanes.size());
   for (const auto& lane : lanes) html += format("<b>{}</b>", html_escaped(lane));
   html += "</div></th>";
-  for (const auto* name : fault_names) html += format("<th>{}</th>", name);
+  for (const auto& name : faults) html += format("<th>{}</th>", name);
   html += "</tr></thead><tbody>\n";
   int number = 0;
   for (const auto& step : steps) {
@@ -84,7 +90,7 @@ std::string diagram_html(const TestedInput& input) {
                      html_escaped(step.source.file.substr(step.source.file.rfind('/') + 1)),
                      step.source.line));
     ++number;
-    for (const auto* name : fault_names) {
+    for (const auto& name : faults) {
       const auto run = std::ranges::find(step.faults, name, &FaultOutcome::fault);
       html += format("<td>{}</td>", run == step.faults.end() ? "" : outcome_html(*run));
     }

@@ -63,7 +63,7 @@ def test_a_counter_is_lowered_twice_until_it_is_repaired(counting: Project, tmp_
 
 def test_a_dual_write_is_half_done_unless_a_two_minute_timer_repairs_it(project: Project) -> None:
     report = project.use("api dual-write").test(REQUEST, code=1)
-    assert {harm for harm, _ in harms(report)} == {"half done"}
+    assert [finding["harm"] for finding in report["findings"]] == ["half done"]
     assert "outbox" in report["findings"][0]["cure"]
     assert outcomes(project.use("api dual-write timer").test(code=0)) == {"ok", "repeated"}
 

@@ -25,7 +25,7 @@ namespace {
 /// Under other names first, because tests may run at the same time.
 void compile_agent(const std::filesystem::path& folder) {
   init::tool_output(format("sh -c {} sh {}",
-                           shell_quoted(R"(cd "$1" && work=$(mktemp -d classes.XXXXXX) || exit
+                           shell_quoted(R"(cd "$1" && work=$(mktemp -d -p .) || exit
 javac -nowarn -source 8 -target 8 -d "$work" CallSites.java &&
   jar cfm "$work.jar" manifest -C "$work" . && mv "$work.jar" call-sites.jar
 rm -r "$work")"),
