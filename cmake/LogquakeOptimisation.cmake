@@ -1,9 +1,12 @@
 # Optimisation levels by how often the code runs. Two thirds of a build at -O3 is the optimiser, and most libraries
-# gain little from it: docs/validation.md has the figures.
+# gain little from it: benchmarks/README.md has the figures.
 option(LOGQUAKE_OPTIMISE_ALL "Compile every library with the flags of the build type" OFF)
 
 if(LOGQUAKE_OPTIMISE_ALL)
   add_compile_definitions(LOGQUAKE_OPTIMISE_ALL)
+else()
+  # Without a mark at the start and end of each object's life, GCC needs about 5 % less time.
+  add_compile_options($<$<CXX_COMPILER_ID:GNU>:-fno-lifetime-dse>)
 endif()
 
 # Profile-guided optimisation with GCC. Both steps need the same build directory, because profiles lie next to objects.
