@@ -100,8 +100,7 @@ std::string text_of(Cure cure) {
              "send it";
     case Cure::one_transaction:
       return "make these writes in one transaction, with an outbox for any event or call; or "
-             "finish "
-             "such inputs later";
+             "finish such inputs later";
     case Cure::acknowledge_last:
       return "answer a request, or commit an offset, only after all writes have succeeded";
     case Cure::keep_data:

@@ -33,8 +33,8 @@ class FindingList {
     std::vector<effects::Acceptance> acceptances{};
     std::vector<report::EffectPlace> places{};  // that its state names first
     std::size_t input = 0;                      // in the result
-    std::int64_t step =
-        0;  // from 1: the one to change. For a duplicate it is the write, not the fault's.
+    /// From 1: the one to change. For a duplicate it is the write, not the fault's.
+    std::int64_t step = 0;
   };
 
   /// Adds to the findings, remarks and doubts of `result`, which must outlive it.

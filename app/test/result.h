@@ -45,8 +45,8 @@ struct TestFinding {
   std::string source_step{};        // the title of the step whose line that is
   std::vector<std::string> code{};  // the lines around it, each with its number
   std::vector<RaceStep> interleaving{};
-  report::Deviation::Kind kind =
-      report::Deviation::Kind::stuck;  // the worst first; not in test.json
+  /// Ranks the findings, the worst first. It is not in test.json.
+  report::Deviation::Kind kind = report::Deviation::Kind::stuck;
   LOGQUAKE_FIELDS(harm, checker, input, place, step, fault, state, cure, program, other_faults,
                   replay, accept, acceptance, source, source_step, code, interleaving);
 };
@@ -74,8 +74,7 @@ struct TestedInput {
   std::string receiver{};  // a program, or "Kafka"
   std::vector<std::string> effects{};
   std::vector<TestedStep> steps{};
-  std::vector<FaultOutcome>
-      other_runs{};  // retries, races, malformed records, random seeds and so on
+  std::vector<FaultOutcome> other_runs{};  // such as retries, races and random seeds
   LOGQUAKE_FIELDS(title, origin, receiver, effects, steps, other_runs);
 };
 

@@ -100,8 +100,8 @@ struct Step {
   Duration last_at{};    // of its last request, such as COMMIT
   Duration done_at{};    // of an SQL transaction: when its commit was answered
   std::string broker{};  // that a Kafka request went to
-  bool is_modelled =
-      false;  // a connector or a [[streams]] application has taken it, and no program
+  /// A connector or a [[streams]] application has taken it, and no program.
+  bool is_modelled = false;
   LOGQUAKE_FIELDS(kind, program, node, peer, title, topic, at, last_at, done_at, broker,
                   is_modelled);
 
