@@ -141,6 +141,8 @@ Status accept_findings(const std::vector<std::string>& numbers, const std::strin
       return invalid(format("expected the number of a finding, found \"{}\"; the last test has {}",
                             word.groups[1], report::counted(std::ssize(findings), "finding")));
     const auto& finding = findings[number - 1];
+    if (!finding.contains("acceptance"))
+      return invalid("an earlier release made the last test: run it again, and then accept");
     const auto document =
         parse_document(text_in(finding, "acceptance"), problems).value_or(Value());
     TableReader root(document, "", problems);

@@ -7,7 +7,7 @@ import urllib.error
 import urllib.request
 
 import pytest
-from playground import Page, browser
+from playground import ROOT, Page, browser
 from selenium.webdriver import ActionChains, Keys
 
 BROKERS = {"broker-1", "broker-2", "broker-3"}
@@ -173,6 +173,15 @@ def test_a_lesson_gives_nothing_away_and_shows_the_cost(page: Page, address: str
     page.click("#language")
     page.wait_for("#progress", "^1/")
     page.wait_for('a[href="#lesson=7"]', "프로듀서.*해결")
+
+
+def test_the_progress_and_a_link_of_release_0_6_0_open(page: Page, address: str) -> None:
+    stored = ROOT / "conformance/released/stored/0.6.0"
+    page.run("Object.assign(localStorage, arguments[0])", json.loads((stored / "browser-storage.json").read_text()))
+    page.visit(address + "#lessons")
+    page.wait_for('a[href="#lesson=7"] .good')
+    page.visit(address + (stored / "link.txt").read_text().strip())
+    page.wait_for(".lost-records")
 
 
 def test_the_keyboard_is_enough(page: Page) -> None:

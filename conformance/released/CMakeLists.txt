@@ -9,7 +9,9 @@ add_test(NAME released.MovedHeadersAreFoundByTheirOlderPaths
 
 add_test(NAME released.JsonKeepsItsShape COMMAND /usr/bin/python3 -B -m pytest -p no:cacheprovider -q test_json.py
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
-set_tests_properties(released.JsonKeepsItsShape PROPERTIES
+add_test(NAME released.StoredFilesWork COMMAND /usr/bin/python3 -B -m pytest -p no:cacheprovider -q test_stored.py
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+set_tests_properties(released.JsonKeepsItsShape released.StoredFilesWork PROPERTIES
   ENVIRONMENT LOGQUAKE=$<TARGET_FILE:logquake> LABELS "scenario;slow" TIMEOUT 600)
 
 # Every public name, compiled as a user's program is: by the older paths of headers. It need not link.

@@ -55,8 +55,9 @@ COMMANDS = [
 ]
 UNCHECKED = {"confirm"}
 if os.uname().machine == "x86_64":  # programs run only there
-    service = f"{ROOT}/scenarios/lessons/exercises/e2-lost-order --set program.0.command.0={sys.executable}"
-    COMMANDS.append(("test", f"test {service} --allow-programs --seeds 1 --out tested"))
+    for exercise in ("e2-lost-order", "e5-last-ticket"):
+        service = f"{ROOT}/scenarios/lessons/exercises/{exercise} --set program.0.command.0={sys.executable}"
+        COMMANDS.append(("test", f"test {service} --allow-programs --seeds 1 --out {exercise}"))
 else:
     UNCHECKED.add("test")
 
@@ -119,7 +120,7 @@ def test_output_fits_its_schema(outputs, kind):
             for error in validator.iter_errors(value)} == set()
 
 
-def test_output_has_what_426d5e3_eb2af33_and_3e1f56d_stored(outputs):
+def test_output_has_what_the_releases_stored(outputs):
     assert sorted(shapes_of(stored_in(STORED)) - shapes_of(outputs)) == []
 
 

@@ -1,0 +1,92 @@
+"""The files that releases 0.5.0 (835b8d7) and 0.6.0 stored still work. stored_test.cc has the older ones.
+
+Each sample has its own copy of its service, because a finding is timed for the program as it was.
+"""
+import json
+import os
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+from test_json import LOGQUAKE, STORED, shape_of
+
+TEST = ("test", "--allow-programs", "--seeds=1", "--jobs=1", "--out=out")
+runs_programs = pytest.mark.skipif(os.uname().machine != "x86_64", reason="programs run only on x86-64")
+
+
+@pytest.fixture
+def stored(tmp_path: Path) -> Path:
+    for release in ("835b8d7", "0.6.0"):
+        shutil.copytree(STORED / release, tmp_path / release)
+    # Release 0.5.0 wrote the absolute path.
+    finding = tmp_path / "835b8d7/out/finding-1.toml"
+    finding.write_text(finding.read_text().replace("/tmp/shop", str(tmp_path / "835b8d7")))
+    return tmp_path
+
+
+def logquake(folder: Path, *arguments: str, code: int, stdin: str = "") -> subprocess.CompletedProcess[str]:
+    # In a scenario, "python3" must be the interpreter that has Debian's client libraries.
+    path = os.path.dirname(sys.executable) + os.pathsep + os.environ["PATH"]
+    done = subprocess.run([os.path.abspath(LOGQUAKE), *arguments], cwd=folder, input=stdin, capture_output=True, text=True,
+                          env={**os.environ, "PATH": path, "LOGQUAKE_NO_EXPERIMENTS": "1"}, check=False)
+    assert done.returncode == code, done.stdout + done.stderr
+    return done
+
+
+def findings_in(folder: Path) -> list[dict[str, str]]:
+    return list(json.loads((folder / "out/test.json").read_text())["findings"])
+
+
+@runs_programs
+@pytest.mark.parametrize("project", ["835b8d7", "0.6.0/tickets"])
+def test_findings_replay(stored: Path, project: str) -> None:
+    findings = findings_in(stored / project)
+    assert findings
+    for finding in findings:
+        run = json.loads(logquake(stored / project, *finding["replay"].split()[1:], "--format=json", code=1).stdout)
+        violation = run["violations"][0]
+        assert violation["checker"] == "effects" and finding["harm"] in violation["message"]
+
+
+# The second has commands as inputs, and has accepted the duplicate after a retry.
+@runs_programs
+@pytest.mark.parametrize("project, harm", [("835b8d7", "duplicated"), ("0.6.0/tickets", "race")])
+def test_an_effects_file_is_checked_and_kept(stored: Path, project: str, harm: str) -> None:
+    effects = stored / project / "logquake-programs.effects.toml"
+    before = effects.read_text()
+    logquake(stored / project, *TEST, code=1)
+    assert [each["harm"] for each in findings_in(stored / project)] == [harm]
+    assert effects.read_text() == before
+
+
+def test_a_stored_finding_is_accepted_or_asks_for_a_new_test(stored: Path) -> None:
+    accept = ("test", "--accept=1", "--out=out")
+    assert "Accepted already" in logquake(stored / "0.6.0/tickets", *accept, code=0).stderr
+    assert "run it again" in logquake(stored / "835b8d7", *accept, code=4).stderr
+
+
+@runs_programs
+def test_saved_repairs_are_used(stored: Path) -> None:
+    project = stored / "0.6.0/repaired"
+    shutil.copy(stored / "835b8d7/service.py", project)
+    result = json.loads(logquake(project, *TEST, "--format=json", code=2).stdout)
+    assert result["created"] == ["what the last test saved in logquake-programs.repairs.toml"]
+
+
+def test_a_failed_property_and_a_link_show_their_loss(stored: Path) -> None:
+    folder = stored / "0.6.0"
+    link = (folder / "link.txt").read_text().strip()
+    for command, code in [(("run", "property-failure.toml", "--seed=592"), 1), (("replay", link), 0)]:
+        run = json.loads(logquake(folder, *command, "--format=json", code=code).stdout)
+        assert [each["harm"] for each in run["harms"]] == ["loss"]
+
+
+def test_the_step_protocol_keeps_its_fields(stored: Path) -> None:
+    calls = [json.loads(line) for line in (stored / "0.6.0/steps-protocol.jsonl").read_text().splitlines()]
+    requests = "".join(json.dumps(each["request"]) + "\n" for each in calls)
+    greeting, *replies = logquake(stored / "0.6.0", "steps", code=0, stdin=requests).stdout.splitlines()
+    assert json.loads(greeting)["protocol"] == 1
+    for call, reply in zip(calls, replies, strict=True):
+        assert shape_of(call["reply"], "") - shape_of(json.loads(reply), "") == set(), call["request"]
