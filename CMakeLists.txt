@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(logquake VERSION 0.5.0 LANGUAGES CXX
+project(logquake VERSION 0.6.0 LANGUAGES CXX
   DESCRIPTION "Deterministic simulation testing for Kafka platforms")
 
 option(LOGQUAKE_WERROR "Treat warnings as errors" OFF)
