@@ -105,7 +105,7 @@ def relay() -> None:
             sql.execute("SELECT id FROM orders WHERE status = 'new'" + (" FOR UPDATE SKIP LOCKED" if FIXED else ""))
             for (order,) in sql.fetchall():
                 results: list[Any] = []
-                note = lambda error, _, results=results: results.append(error)  # noqa: E731
+                note = lambda error, _, results=results: results.append(error)
                 producer.produce("orders", json.dumps({"id": order}), on_delivery=note)  # bug: two_relays
                 await_sends(results)
                 sql.execute("UPDATE orders SET status = 'sent' WHERE id = %s", [order])

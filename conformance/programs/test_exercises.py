@@ -63,8 +63,9 @@ def test_deleting_the_work_does_not_pass(cli: Cli, tmp_path: pathlib.Path, name:
     (ORDER, "producer.poll(0)", "producer.flush()", "lost: topic orders"),
     (DUAL_WRITE, "database.commit()\n        publish(order_id, event)", "publish(order_id, event); database.commit()",
      "half done: table shop.orders"),
-    (RETRY, 'cursor.execute("INSERT', 'cursor.execute("SELECT 1 FROM payments WHERE order_id = %s", (order_id,))\n'
-     '        cursor.rowcount or cursor.execute("INSERT', "race: table shop.payments"),
+    (RETRY, 'cursor.execute("INSERT',
+     ('cursor.execute("SELECT 1 FROM payments WHERE order_id = %s", (order_id,))\n'
+      '        cursor.rowcount or cursor.execute("INSERT'), "race: table shop.payments"),
     (RACE, "def sell(concert: int, buyer: int) -> bool:\n    with ",
      "LOCK = __import__('threading').Lock()\ndef sell(concert: int, buyer: int) -> bool:\n    with LOCK, ",
      "race: table shop.concerts"),

@@ -5,9 +5,10 @@ import shlex
 import shutil
 import subprocess
 
-import examples
 import pytest
 from service_project import RECORD, REQUEST, Project, Report, harms
+
+import examples
 
 KEYED = REQUEST + " -H 'Idempotency-Key: 1'"
 THREE_BROKERS = ("--set=cluster.brokers=3", "--set=cluster.properties/default.replication.factor=3")

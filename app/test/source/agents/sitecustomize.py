@@ -1,4 +1,6 @@
 """Prints the line of each call from the project's code into a library. See ../agents.h."""
+from __future__ import annotations
+
 import functools
 import glob
 import importlib.machinery
@@ -8,7 +10,7 @@ import sys
 import sysconfig
 import threading
 from types import FrameType
-from typing import Any, Optional
+from typing import Any
 
 SENDS = {"produce", "produce_batch", "send", "send_and_wait", "send_batch"}
 OTHERS = {"commit": "commit", "commit_async": "commit", "store_offsets": "commit", "commit_transaction": "commit",
@@ -18,7 +20,7 @@ LIBRARIES = (HERE, "<", sysconfig.get_path("stdlib"))
 last_line = ""
 
 
-def installed_from_source() -> "set[str]":
+def installed_from_source() -> set[str]:
     """The files that `pip install .` has copied."""
     files = set()
     for folder in sys.path:
@@ -31,7 +33,7 @@ def installed_from_source() -> "set[str]":
 INSTALLED = installed_from_source()
 
 
-@functools.lru_cache(maxsize=None)
+@functools.lru_cache(maxsize=None)  # noqa: UP033, because functools.cache needs Python 3.9
 def is_own(path: str) -> bool:
     return path in INSTALLED or not (path.startswith(LIBRARIES) or "-packages/" in path)
 
@@ -43,7 +45,7 @@ def kind_of(module: str, function: str) -> str:
     return OTHERS.get(function, "call") if "cimpl" in module or "kafka" in module else "call"
 
 
-def report(kind: str, frame: Optional[FrameType]) -> None:
+def report(kind: str, frame: FrameType | None) -> None:
     global last_line
     own: list[str] = []
     while frame is not None and len(own) < 2:
