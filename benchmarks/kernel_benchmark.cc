@@ -1,4 +1,4 @@
-// The kernel's own speed: W1 to W5 of benchmarks/README.md, fingerprint on.
+// The kernel's own speed: W1 to W5 of workloads.h, fingerprint on.
 #include <benchmark/benchmark.h>
 
 #include "benchmarks/memory.h"
