@@ -222,7 +222,7 @@ void ItemLog::read_topics(Observation& observation) const {
   ledger::ItemParts parts(simulation_);
   auto lags = lag_->behind();
   // The last one is blamed, and a consumer that writes nothing explains no missing effect.
-  std::ranges::stable_partition(lags, [&observation](const auto& lag) {
+  std::stable_partition(lags.begin(), lags.end(), [&observation](const auto& lag) {
     return std::ranges::none_of(observation.steps, [&lag](const Step& each) {
       return each.program == lag.program && each.is_write();
     });
