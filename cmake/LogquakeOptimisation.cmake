@@ -5,7 +5,7 @@ option(LOGQUAKE_OPTIMISE_ALL "Compile every library with the flags of the build 
 if(LOGQUAKE_OPTIMISE_ALL)
   add_compile_definitions(LOGQUAKE_OPTIMISE_ALL)
 else()
-  # Without a mark at the start and end of each object's life, GCC needs about 5 % less time.
+  # Without a mark at the start and end of each object's life, GCC compiles about 1 % faster.
   add_compile_options($<$<CXX_COMPILER_ID:GNU>:-fno-lifetime-dse>)
 endif()
 
