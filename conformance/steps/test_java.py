@@ -50,8 +50,8 @@ import org.junit.jupiter.api.*;
 
 @org.junit.jupiter.api.extension.ExtendWith(CommandsExtension.class)
 class CommandsTest {
-  @Test void passes(Commands logquake) { logquake.hunt("mistakes/acks.toml", "--seeds=1..2", "--set=faults.intensity=0"); }
-  @Test void loses(Commands logquake) { logquake.hunt("mistakes/acks.toml", "--seeds=1..20", "--forbid=loss"); }
+  @Test void passes(Commands logquake) { logquake.hunt("mistakes/acks.toml", "--seeds=1..2"); }
+  @Test void loses(Commands logquake) { logquake.hunt("kafka-acks-1", "--seeds=1..20", "--forbid=loss"); }
   @Test void lacksItsScenario(Commands logquake) { logquake.test("nowhere.toml", "--allow-programs"); }
 }
 """
