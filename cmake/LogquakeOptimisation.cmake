@@ -29,6 +29,9 @@ set(LOGQUAKE_PER_COMMAND advise campaign cli config confirm effects engine init 
   steps kafka_scenarios zookeeper_scenarios real_database samples service_test scenario_testing gen
   database_conformance kafka_conformance zookeeper_conformance)
 
+# The models then take 2.5 times as long to compile, which pays only if all their tests run.
+option(LOGQUAKE_SANITIZE_AT_O1 "Under sanitizers, optimise all libraries but those that run once for a command" OFF)
+
 # Call it when all libraries are defined.
 function(logquake_set_optimisation_levels)
   get_property(libraries GLOBAL PROPERTY LOGQUAKE_INSTALLED_TARGETS)
@@ -44,6 +47,10 @@ function(logquake_set_optimisation_levels)
     elseif(name IN_LIST LOGQUAKE_PER_COMMAND)
       # GCC compiles faster at -Og than at -O0, because it emits a third of the code.
       target_compile_options(logquake_${name} PRIVATE $<$<CONFIG:Release>:-Og>)
+    elseif(PROJECT_IS_TOP_LEVEL AND CMAKE_CXX_FLAGS MATCHES "-fsanitize"
+        AND (LOGQUAKE_SANITIZE_AT_O1 OR name IN_LIST LOGQUAKE_PER_EVENT))
+      target_compile_options(logquake_${name} PRIVATE -O1)
+      set_target_properties(logquake_${name} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
     elseif(name IN_LIST LOGQUAKE_AT_O2)
       target_compile_options(logquake_${name} PRIVATE "$<$<CONFIG:Release>:-O2;-fno-plt>")
     elseif(NOT name IN_LIST LOGQUAKE_PER_EVENT)
@@ -51,9 +58,6 @@ function(logquake_set_optimisation_levels)
       set(layout -falign-functions -freorder-blocks-algorithm=stc -freorder-blocks-and-partition -freorder-functions
         -foptimize-sibling-calls -fno-plt)
       target_compile_options(logquake_${name} PRIVATE "$<$<CONFIG:Release>:-O1;$<$<CXX_COMPILER_ID:GNU>:${layout}>>")
-    elseif(PROJECT_IS_TOP_LEVEL AND CMAKE_CXX_FLAGS MATCHES "-fsanitize")
-      target_compile_options(logquake_${name} PRIVATE -O1)
-      set_target_properties(logquake_${name} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
     else()
       target_compile_options(logquake_${name} PRIVATE $<$<CONFIG:Release>:-fno-plt>)
     endif()
