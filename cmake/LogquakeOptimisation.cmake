@@ -1,5 +1,5 @@
 # Optimisation levels by how often the code runs. Two thirds of a build at -O3 is the optimiser, and most libraries
-# gain little from it: benchmarks/README.md has the figures.
+# gain little from it.
 option(LOGQUAKE_OPTIMISE_ALL "Compile every library with the flags of the build type" OFF)
 
 if(LOGQUAKE_OPTIMISE_ALL)
