@@ -145,6 +145,7 @@ logquake_test(engine
     process/first_in_order_test.cc
     process/processor_time_test.cc
     process/run_all_test.cc
+    process/watched_simulation_test.cc
     process/worker_pool_test.cc
     run/concrete_test.cc
     run/determinism_test.cc

@@ -14,19 +14,27 @@ namespace logquake::scenario {
 class WatchedSimulation {
  public:
   explicit WatchedSimulation(const sim::Simulation& simulation)
-      : before_(std::exchange(current_, &simulation)) {}
+      : simulation_(&simulation), before_(std::exchange(latest_, this)) {}
   WatchedSimulation(const WatchedSimulation&) = delete;
   WatchedSimulation& operator=(const WatchedSimulation&) = delete;
-  ~WatchedSimulation() { current_ = before_; }
+  /// Stepped runs end in any order, so this one need not be the latest.
+  ~WatchedSimulation() {
+    auto** link = &latest_;
+    while (*link != this) link = &(*link)->before_;
+    *link = before_;
+  }
 
-  /// Null while none lives. Signal handlers may ask.
-  static const sim::Simulation* current() { return current_; }
+  /// That of the latest one that lives, or null. Signal handlers may ask.
+  static const sim::Simulation* current() {
+    return latest_ == nullptr ? nullptr : latest_->simulation_;
+  }
 
  private:
   // A signal handler has no other way to it: a process runs one simulation at a time.
-  static inline const sim::Simulation* current_ = nullptr;
+  static inline WatchedSimulation* latest_ = nullptr;
 
-  const sim::Simulation* before_;
+  const sim::Simulation* simulation_;
+  WatchedSimulation* before_;
 };
 
 }  // namespace logquake::scenario
