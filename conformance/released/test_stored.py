@@ -61,6 +61,13 @@ def test_an_effects_file_is_checked_and_kept(stored: Path, project: str, harm: s
     assert effects.read_text() == before
 
 
+@runs_programs
+def test_sarif_keeps_its_fields(stored: Path) -> None:
+    then = json.loads((stored / "0.6.0/tickets/out/test.sarif").read_text())
+    logquake(stored / "835b8d7", *TEST, code=1)
+    assert shape_of(then, "") - shape_of(json.loads((stored / "835b8d7/out/test.sarif").read_text()), "") == set()
+
+
 def test_a_stored_finding_is_accepted_or_asks_for_a_new_test(stored: Path) -> None:
     accept = ("test", "--accept=1", "--out=out")
     assert "Accepted already" in logquake(stored / "0.6.0/tickets", *accept, code=0).stderr
