@@ -39,6 +39,7 @@ add_library(logquake_engine_core
   run/branch_point.cc
   run/blocked_link_watcher.cc
   run/break_point.cc
+  run/checked_run.cc
   run/concrete.cc
   run/convergence.cc
   run/explanations.cc
@@ -52,6 +53,7 @@ add_library(logquake_engine_core
   run/patience.cc
   run/regression.cc
   run/replay_command.cc
+  run/run_ending.cc
   run/run_name.cc
   run/report_parts.cc
   run/run_recording.cc
@@ -69,7 +71,7 @@ add_library(logquake_engine_core
   scenario/condition.cc
   scenario/content_hash.cc
   scenario/counts.cc
-    scenario/covers_table.cc
+  scenario/covers_table.cc
   scenario/default_mix.cc
   scenario/fact_filter.cc
   scenario/fact_kinds.cc
