@@ -342,6 +342,21 @@ TEST(Hunt, TellsTheCommonestReasonsOfIdleRunsAndCountsTheOthers) {
   EXPECT_NE(text.find("idle in 3 more runs, for 2 rarer reasons"), std::string::npos) << text;
 }
 
+TEST(Hunt, ListsAnAnomalyOfOneRunWithoutAClause) {
+  auto report = hunted(trials(idle, {{"trial.only-seed=3"}, {}}), 3, 2);
+  auto& anomaly = report.anomalies.emplace_back();
+  anomaly.checker = "availability";
+  anomaly.count = 2;
+  anomaly.runs = 1;
+  anomaly.first_seed = 3;
+
+  const auto text = to_text(report, false);
+
+  EXPECT_NE(text.find("\n    availability: 2 in 1 run, first in seed 3\n"), std::string::npos)
+      << text;
+  EXPECT_NE(text.find("idle in 1 run (nothing"), std::string::npos) << text;
+}
+
 TEST(Hunt, IsUnknownWhereItsRunsWereIdleThroughout) {
   const auto struck = hunted(trials(idle), 6, 2);
   EXPECT_EQ(struck.counts.idle, 6);

@@ -147,8 +147,9 @@ std::string idle_lines(std::vector<HuntFailure> idle) {
       others += idle[at].count;
       continue;
     }
-    text += format("  idle in {} runs (nothing to check), first in seed {}: {}\n", idle[at].count,
-                   idle[at].first.seed, idle[at].first.message);
+    text +=
+        format("  idle in {} (nothing to check), first in seed {}: {}\n",
+               report::counted(idle[at].count, "run"), idle[at].first.seed, idle[at].first.message);
   }
   if (others == 0) return text;
   return text + format("  idle in {} more runs, for {} rarer reasons; see hunt.jsonl\n", others,
@@ -346,8 +347,9 @@ std::string summary_text(const HuntReport& report, bool names_coverage, std::siz
     for (const auto& anomaly : report.anomalies) {
       if (anomaly.clause.starts_with("S-PRG-") != is_of_program || ++anomalies > most_anomalies)
         continue;
-      lines += format("    {} {}: {} in {} runs, first in seed {}\n", anomaly.clause,
-                      anomaly.checker, anomaly.count, anomaly.runs, anomaly.first_seed);
+      lines += format("    {}{}{}: {} in {}, first in seed {}\n", anomaly.clause,
+                      anomaly.clause.empty() ? "" : " ", anomaly.checker, anomaly.count,
+                      report::counted(anomaly.runs, "run"), anomaly.first_seed);
     }
     if (lines.empty()) continue;
     text += is_of_program ? "  bugs in your program:\n"
