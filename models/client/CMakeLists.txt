@@ -19,6 +19,7 @@ add_library(logquake_client
   partitioner.cc
   producer.cc
   producer_core.cc
+  producer_links.cc
   producer_transactions.cc
   transaction_manager.cc
   sequences.cc
