@@ -42,6 +42,7 @@ add_library(logquake_broker
   log/log_manager.cc
   log/log_topic_id.cc
   log/log_producers.cc
+  log/log_reading.cc
   log/log_retention.cc
   log/producer_snapshots.cc
   log/producer_states.cc
