@@ -22,6 +22,7 @@ logquake_library(connect_system
     checkers/table_is_fold.cc
     checkers/tasks_resume.cc
     checkers/tasks_run_once.cc
+    ledger/capture_causes.cc
     ledger/capture_flow.cc
     ledger/connector_flows.cc
     ledger/connectors.cc
