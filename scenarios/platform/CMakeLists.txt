@@ -8,6 +8,7 @@ logquake_library(platform
     ledger/stalls.cc
     ledger/input_progress.cc
     ledger/item_parts.cc
+    ledger/leads_to_causes.cc
     ledger/leads_to_flow.cc
     ledger/leads_to_items.cc
     ledger/leads_to_verdict.cc

@@ -7,18 +7,14 @@
 #include "reports/plain_text.h"
 #include "scenarios/common/database_users.h"
 #include "scenarios/kafka/excuses.h"
-#include "scenarios/platform/ledger/input_progress.h"
+#include "scenarios/platform/ledger/leads_to_causes.h"
 #include "scenarios/platform/ledger/leads_to_items.h"
-#include "scenarios/platform/ledger/next_hop.h"
-#include "scenarios/platform/ledger/unsent_causes.h"
-#include "scenarios/program_traffic/excuses.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario::ledger {
 namespace {
 
 using Item = LeadsToItems::Item;
-using Cause = ProgramRecords::Cause;
 
 class Matching {
  public:
@@ -159,7 +155,7 @@ class Matching {
       const auto& records = fates.records();
       if (leads_.from.is_topic() && records.topic == leads_.from.name)
         result_.missing.complete_inputs.emplace(
-            sources_.programs.reader_name(records.name, target_topic()), records.topic);
+            sources_.programs.reader_name(records.name, causes_.target_topic()), records.topic);
     }
   }
 
@@ -200,7 +196,7 @@ class Matching {
       Outcome outcome;
       std::vector<sim::EventId> proof{input->fact};
       if (left-- <= 0 && !is_shared) {
-        if (const auto early = before_first_assignment(*input)) {
+        if (const auto early = causes_.before_first_assignment(*input)) {
           count(result_.flow, *early);
           continue;
         }
@@ -210,13 +206,13 @@ class Matching {
           continue;
         }
         ++result_.missing.due;
-        if (is_still_deliverable(*input)) ++result_.missing.uncommitted;
+        if (causes_.is_still_deliverable(*input)) ++result_.missing.uncommitted;
         if (const auto why = why_uncertain(text, *input); !why.empty()) {
           ++uncertain_[why];
           count(result_.flow, pending(why).upstream());
           continue;
         }
-        outcome = why_missing(text, *input, proof);
+        outcome = causes_.why_missing(text, *input, proof);
         if (is_within_its_time(*input, outcome)) {
           const auto* early = "the run ended before their `within`; raise `settle`";
           ++uncertain_[early];
@@ -231,7 +227,7 @@ class Matching {
                     proof);
         }
       } else if (surplus-- > 0) {
-        outcome = why_repeated(*input, both, proof);
+        outcome = causes_.why_repeated(*input, both.outputs, proof);
         proof.push_back(both.outputs.back()->fact);
         repeated_.add(format("{}: {}", shown, outcome.why), proof);
       }
@@ -266,21 +262,11 @@ class Matching {
           format(": the database lost commits ({})", inputs_.lost_commits.at(text).allowed_by.text);
     } else if (end && leads_.from.is_table &&
                sources_.programs.end_after_write(
-                   output.fact, {"", nullptr, "", in_progress_test(uncommitted)})) {
+                   output.fact, {"", nullptr, "", causes_.in_progress_test(uncommitted)})) {
       shown += format(": {} after it wrote the output, and had not committed the row",
                       cite(*end, proof));
     }
     invented_.add(std::move(shown), proof);
-  }
-
-  static std::string cite(const Cause& cause, std::vector<sim::EventId>& proof) {
-    proof.insert(proof.end(), cause.facts.begin(), cause.facts.end());
-    return cause.why;
-  }
-
-  std::string target_topic() const {
-    const auto& target = leads_.to.front();
-    return target.is_table ? "" : (target.is_http ? "http=" : "") + target.name;
   }
 
   /// A program may hold what it has committed, in a file for example, until `within` is over.
@@ -299,157 +285,6 @@ class Matching {
         if (outcome.column == Column::lost) missing_.add("a record: " + outcome.why, {send.fact});
       }
     }
-  }
-
-  /// The first outcome of that column which a simulated reader of the input has for it.
-  std::optional<Outcome> at_readers(const Item& input, Column column) const {
-    for (const auto& reader : sources_.readers.all()) {
-      if (reader.options().topic != leads_.from.name) continue;
-      const auto outcome = reader.outcome(*input.fates, input.record, sources_.has_settled);
-      if (outcome.column == column) return outcome.upstream();
-    }
-    return std::nullopt;
-  }
-
-  /// Whether the input is in its topic, and whoever consumes it has not committed it. Real clients of
-  /// `serve` stop when their test does, so nothing delivers it then.
-  bool is_still_deliverable(const Item& input) const {
-    if (input.fates == nullptr || (*input.fates)[input.record] != Fate::in_log) return false;
-    if (at_readers(input, Column::pending)) return true;
-    const auto& records = input.fates->records();
-    const auto has_committed = [&](const auto& group) {
-      const auto committed = group.second.find(records.id);
-      return committed != group.second.end() && committed->second > records[input.record].offset;
-    };
-    return sources_.programs.holds(records, input.record, target_topic()) &&
-           std::ranges::none_of(sources_.readers.other_commits(), has_committed);
-  }
-
-  std::optional<Outcome> before_first_assignment(const Item& input) const {
-    if (input.fates == nullptr) return std::nullopt;
-    return sources_.programs.before_first_assignment(input.fates->records(), input.record,
-                                                     target_topic());
-  }
-
-  std::function<bool(const traffic::Process&, Instant)> in_progress_test(const Item& item) const {
-    return [this, &item](const traffic::Process& process, Instant taken) {
-      if (!progress_) progress_.emplace(inputs_, outputs_, sources_.programs);
-      return progress_->was_in_progress(item, process, taken);
-    };
-  }
-
-  Outcome why_missing(const std::string& text, const Item& input,
-                      std::vector<sim::EventId>& proof) const {
-    if (!sources_.has_settled) return pending("they have not arrived yet");
-    const auto lost = [&](std::string why) {
-      return Outcome{Column::lost, causes::application, std::move(why), input.fact};
-    };
-    const auto lost_by = [&](const Cause& cause) {
-      auto outcome = lost(cite(cause, proof));
-      // With at-most-once a loss is by design.
-      if (leads_.times != LeadsTo::Times::at_most_once) outcome.allowed_by = cause.allowed_by;
-      return outcome;
-    };
-    const auto failed = outputs_.failures.find(text);
-    const auto* failure = failed == outputs_.failures.end() ? nullptr : &failed->second;
-    if (is_still_deliverable(input))
-      return pending("their offsets are not committed, so they are read again");
-    if (input.fates != nullptr && (*input.fates)[input.record] == Fate::leaderless)
-      return input.fates->brokers()
-          .why_unreadable(input.fates->records(), input.fates->records()[input.record])
-          .upstream();
-    if (!outputs_.absent.empty()) return lost(outputs_.absent);
-    if (const auto found = outputs_.discarded.find(text); found != outputs_.discarded.end()) {
-      auto gone = found->second;
-      proof.push_back(gone.fact);
-      if (gone.column == Column::pending && !sources_.readers.topics().brokers().sees_inside())
-        return gone.upstream();
-      if (gone.column != Column::lost || gone.allowed_by.empty())
-        return lost("they were sent, but " + gone.why);
-      gone.why = format("{} lost them ({}): {}", result_.flow.to, gone.allowed_by.text, gone.why);
-      return gone.upstream();
-    }
-    if (outputs_.lost_commits.contains(text)) {
-      auto gone = outputs_.lost_commits.at(text);
-      proof.push_back(gone.fact);
-      gone.why = format("the database lost commits ({}): {}", gone.allowed_by.text, gone.why);
-      return gone.upstream();
-    }
-    if (input.fates == nullptr && failure != nullptr)
-      return lost_by({failure->why + ", and no later attempt succeeded",
-                      {failure->fact},
-                      causes::program_ignored_error});
-    const ProgramRecords::Missing missing{
-        target_topic(), failure, outputs_.unmet.contains(text) ? outputs_.unmet.at(text) : "",
-        in_progress_test(input)};
-    if (input.fates == nullptr) {
-      if (!next_hop_) next_hop_.emplace(leads_, sources_);
-      const auto cause = next_hop_->why_lost(input, missing);
-      return lost_by(cause ? *cause : why_unsent(leads_.from, input, missing, sources_));
-    }
-    auto stored = input.fates->outcome(input.record);
-    if (stored.column == Column::lost) {
-      stored.why =
-          format("{} lost them ({}): {}", result_.flow.from, stored.allowed_by.text, stored.why);
-      return stored.upstream();
-    }
-    if (auto unread = at_readers(input, Column::lost)) return *unread;
-    const auto& records = input.fates->records();
-    if (const auto cause = sources_.programs.why_unwritten(records, input.record, missing))
-      return lost_by(*cause);
-    for (const auto& [group, offsets] : sources_.readers.other_commits()) {
-      const auto committed = offsets.find(records.id);
-      if (committed != offsets.end() && committed->second > records[input.record].offset)
-        return lost(format("group {} committed their offsets without writing them", group));
-    }
-    if (const auto dropped = at_readers(input, Column::removed)) return lost(dropped->why);
-    return lost(at_readers(input, Column::delivered)
-                    ? "they were processed, and " + missing.text()
-                    : "they are in the topic, and no group has committed their offsets");
-  }
-
-  Outcome why_repeated(const Item& input, const Both& both,
-                       std::vector<sim::EventId>& proof) const {
-    for (const auto* output : both.outputs) {
-      if (output->was_unanswered && output != both.outputs.back())
-        return {Column::duplicated, causes::repeated_call,
-                "their request was executed, but its response was lost, and it was sent again",
-                output->fact};
-      if (output->fates == nullptr || !output->is_promised) continue;
-      auto stored = output->fates->outcome(output->record);
-      if (const auto& first = *both.outputs.front(); first.fates != nullptr)
-        stored = sources_.programs
-                     .why_retried(first.fates->records()[first.record],
-                                  output->fates->records()[output->record])
-                     .value_or(stored);
-      stored.why = format("{} has them twice ({}): {}", target_text(leads_.to[output->target]),
-                          stored.allowed_by.text, stored.why);
-      if (stored.column == Column::duplicated) return stored.upstream();
-    }
-    if (input.fates != nullptr) {
-      auto stored = input.fates->outcome(input.record);
-      stored.why = format("{} has them twice ({}): {}", result_.flow.from, stored.allowed_by.text,
-                          stored.why);
-      if (stored.column == Column::duplicated) return stored.upstream();
-      if (auto again = at_readers(input, Column::duplicated)) return *again;
-      for (const auto& reader : sources_.readers.all()) {
-        if (reader.has_fetched_again(input.fates->records(), input.record)) {
-          return {Column::duplicated, causes::at_least_once_commits,
-                  format("after an unfinished attempt {} read again from its last committed offset",
-                         reader.options().to),
-                  input.fact};
-        }
-      }
-      if (const auto cause = sources_.programs.why_fetched_again(input.fates->records(),
-                                                                 input.record, target_topic()))
-        return {Column::duplicated, causes::at_least_once_commits, cite(*cause, proof), input.fact};
-    } else if (const auto end = sources_.programs.end_after_write(both.outputs.front()->fact);
-               end && end->facts.front() < both.outputs.back()->fact) {
-      return {Column::duplicated, causes::application,
-              cite(*end, proof) + " after it wrote them, and wrote them again", input.fact};
-    }
-    return {Column::duplicated, causes::application, "they were written more than once",
-            input.fact};
   }
 
   void report_failures() {
@@ -492,15 +327,13 @@ class Matching {
   LeadsToResult result_;
   LeadsToItems inputs_;
   LeadsToItems outputs_;
+  LeadsToCauses causes_{leads_, sources_, inputs_, outputs_};
   std::map<std::string, Both> by_text_;
   std::map<const Item*, std::pair<const Item*, std::string>> firsts_;  // output and text, by input
   std::set<std::string> excluded_;                                     // texts of inputs
   const Item* last_unreadable_ = nullptr;
   std::map<std::string, std::int64_t> uncertain_;  // inputs, by reason
   bool has_shared_outputs_ = false;
-  // Made for the first missing output.
-  mutable std::optional<InputProgress> progress_;
-  mutable std::optional<NextHop> next_hop_;
   Instant due_until_;
   Offence missing_;
   Offence repeated_;
