@@ -83,6 +83,7 @@ logquake_test(sim
     faults/clock_faults_test.cc
     faults/disk_faults_test.cc
     faults/node_faults_test.cc
+    network/connection_test.cc
     network/datagram_test.cc
     network/latency_test.cc
     network/link_test.cc
