@@ -92,8 +92,11 @@ bool RunEnding::converge() {
   auto findings = run_.findings_of(std::string(liveness_checker));
   if (!convergence_.await(healed, run_.request().linger, findings)) return false;
   if (!pending().empty()) return true;
+  // Not is_violated(): after a violation by the healing itself, a run that has converged still
+  // records its last phase, as the stored fingerprints of such runs expect.
+  const bool is_in_time = findings.violations().empty();
   run_.add(std::move(findings));
-  return !run_.is_violated();
+  return is_in_time;
 }
 
 std::vector<Pending> RunEnding::explain_pending() {

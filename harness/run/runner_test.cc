@@ -8,6 +8,7 @@
 #include "harness/inspect/run_directory.h"
 #include "harness/process/worker_pool.h"
 #include "harness/run/determinism.h"
+#include "harness/scenario/run_facts.h"
 #include "harness/scenario/trial_testing.h"
 #include "reports/machine/json_report.h"
 #include "sim/base/format.h"
@@ -69,6 +70,30 @@ TEST(Runner, EndsWithTheFactThatBreaksAPromise) {  // K-SIM-7
   EXPECT_EQ(report.violations.front().clause, "T-1");
   EXPECT_EQ(report.violations.front().facts.size(), 1U);
   EXPECT_EQ(report.replay_command, "logquake run x.toml --seed 1");
+}
+
+class NeverHeals : public Checker {
+ public:
+  void on_fact(const sim::TraceEvent& event, Findings& findings) override {
+    if (const auto* began = event.as<PhaseBegan>(); began != nullptr && began->phase == "healing")
+      findings.violation("T-4", "healing began");
+  }
+  void at_end(const Ending& /*ending*/, Findings& findings) override {
+    findings.violation("T-5", "a final check ran after a violation");
+  }
+};
+
+TEST(Runner, SkipsFinalChecksAndKeepsTheFingerprintAfterAViolationInAConvergedRun) {
+  auto scenario = trial("");
+  const auto unchecked = run(scenario, {.seed = 1}).report;
+  scenario.checkers.push_back({"never-heals", [] { return std::make_unique<NeverHeals>(); }});
+
+  const auto report = run(scenario, {.seed = 1}).report;
+
+  EXPECT_EQ(report.verdict, report::Verdict::violated);
+  ASSERT_EQ(report.violations.size(), 1U);
+  EXPECT_EQ(report.violations.front().clause, "T-4");
+  EXPECT_EQ(report.fingerprint, unchecked.fingerprint);
 }
 
 TEST(Runner, DoesNotJudgeWhatCannotBeJudged) {
