@@ -340,6 +340,9 @@ TEST(Hunt, TellsTheCommonestReasonsOfIdleRunsAndCountsTheOthers) {
   EXPECT_NE(text.find("idle in 3 runs"), std::string::npos) << text;
   EXPECT_EQ(text.find("idle in 2 runs"), std::string::npos) << text;
   EXPECT_NE(text.find("idle in 3 more runs, for 2 rarer reasons"), std::string::npos) << text;
+  report.idle.pop_back();
+  EXPECT_NE(to_text(report, false).find("idle in 1 more run, for 1 rarer reason;"),
+            std::string::npos);
 }
 
 TEST(Hunt, ListsAnAnomalyOfOneRunWithoutAClause) {

@@ -152,8 +152,9 @@ std::string idle_lines(std::vector<HuntFailure> idle) {
                report::counted(idle[at].count, "run"), idle[at].first.seed, idle[at].first.message);
   }
   if (others == 0) return text;
-  return text + format("  idle in {} more runs, for {} rarer reasons; see hunt.jsonl\n", others,
-                       idle.size() - most);
+  return text + format("  idle in {}, for {}; see hunt.jsonl\n",
+                       report::counted(others, "more run"),
+                       report::counted(std::ssize(idle) - std::int64_t{most}, "rarer reason"));
 }
 
 std::string some_of(const std::vector<std::string>& names, std::size_t most) {
