@@ -52,8 +52,8 @@ class ConnectorValidation : Validation {
     const auto database = connector.database();
     if (connector.is_log_based() && connector.uses_postgres())
       return check_wal_source(connector, database);
-    // A log-based connector's lists are patterns, and may mean what is made later.
-    if (database.empty() || databases.is_broken(database) || connector.is_log_based()) return;
+    if (database.empty() || databases.is_broken(database)) return;
+    if (connector.is_log_based()) return check_included_tables(connector, database);
     if (!databases.has_database(database)) {
       connector.fail(problems, "connection.url",
                      format("there is no [[database]] \"{}\"{}", database,
@@ -91,19 +91,36 @@ class ConnectorValidation : Validation {
           cured_by("plugin.name", "pgoutput"));
   }
 
+  /// As Debezium names them: "public.orders" in that PostgreSQL database, or "shop.orders" in any
+  /// database of that MariaDB server.
+  std::vector<std::string> capturable_tables(const ClusterDatabaseServer& server,
+                                             const std::string& database) const {
+    std::vector<std::string> names;
+    if (server.is_postgres) {
+      for (const auto& table : databases.tables(database))
+        names.push_back(table.find('.') == std::string::npos ? "public." + table : table);
+      return names;
+    }
+    for (const auto& each : server.databases) {
+      for (const auto& table : databases.tables(each.name + "@" + server.node))
+        names.push_back(each.name + "." + table);
+    }
+    return names;
+  }
+
   // Only a notice, because a workload or a program may create the table later.
   void check_included_tables(const PlacedConnector& connector, const std::string& database) {
-    auto tables = databases.tables(database);
-    for (auto& table : tables) {
-      if (table.find('.') == std::string::npos) table.insert(0, "public.");
-    }
+    const auto* server = server_of(plan.cluster, database);
+    if (server == nullptr) return;
+    const auto tables = capturable_tables(*server, database);
     for (const auto& entry : connect::split_list(connector.value("table.include.list"))) {
       const auto pattern = Regex::parse(entry, Regex::Case::ignored);
       if (pattern &&
           std::ranges::none_of(tables, [&](const auto& table) { return pattern->matches(table); }))
         connector.tell(
             problems, "table.include.list",
-            format("\"{}\" matches no table of {}{}", entry, database, suggestion(entry, tables)));
+            format("\"{}\" matches no table of {}{}", entry,
+                   server->is_postgres ? database : server->node, suggestion(entry, tables)));
     }
   }
 

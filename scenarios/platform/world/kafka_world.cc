@@ -249,7 +249,13 @@ std::vector<std::string> KafkaWorld::idle() const {
   // A step tells its caller of such an error.
   if (!failed_sql_->empty() && !steps_)
     return {format("{} failed: {}", run_sql_action, *failed_sql_)};
+  // From upstream to downstream, because the first line is the headline: a source that captures no
+  // table is the reason for its idle sink.
   auto lines = stores_.idle();
+  for (auto& flow : ledger_->idle_connectors()) {
+    if (flow.kind == "capture" && (!plan_.is_served || ledger_->has_programs()))
+      lines.push_back(std::move(flow.not_checked));
+  }
   std::ranges::move(idle_parts({.plan = plan_,
                                 .view = cluster_.view(),
                                 .obstacles = connect_.obstacles(),
@@ -259,10 +265,6 @@ std::vector<std::string> KafkaWorld::idle() const {
                                 .consumers = cluster_.consumers(),
                                 .terminals = connect_.terminals()}),
                     std::back_inserter(lines));
-  for (auto& flow : ledger_->idle_connectors()) {
-    if (flow.kind == "capture" && lines.empty() && (!plan_.is_served || ledger_->has_programs()))
-      lines.push_back(std::move(flow.not_checked));
-  }
   // A client that exits is the cause of what it has not done.
   if (const auto& errors = cluster_.client_troubles().fatal_errors();
       !lines.empty() && !errors.empty()) {
