@@ -10,6 +10,7 @@
 #include "models/database/server/server.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
+#include "sim/base/suggestion.h"
 
 namespace logquake::scenario::init {
 namespace {
@@ -184,13 +185,11 @@ bool DraftedMySql::find_table(const std::string& database, const std::string& ta
 
 void DraftedMySql::invent_table(const std::string& database, const std::string& table,
                                 const std::string& columns) {
+  const auto defined = tables_of(database);
   if (try_parts({format("CREATE TABLE {}.{} ({})", database::quoted_name(database),
                         database::quoted_name(table), columns)})
-          .empty()) {
-    table_.guesses.push_back(
-        format("the columns of {}.{}: no file has a usable CREATE TABLE", database, table));
-    table_.guessed.insert(Guessed::columns);
-  }
+          .empty())
+    guess_columns(database + "." + table, table, defined, table_);
 }
 
 void DraftedMySql::finish() {
@@ -233,6 +232,15 @@ void DraftedMySql::finish() {
 }
 
 }  // namespace
+
+void guess_columns(const std::string& label, const std::string& name,
+                   const std::vector<std::string>& defined, DraftTable& server) {
+  // After the first invented table, `defined` has names that are in no file.
+  const bool is_first = server.guessed.insert(Guessed::columns).second;
+  const auto meant = is_first ? nearest(name, defined) : std::nullopt;
+  server.guesses.push_back(format("the columns of {}: no file has a usable CREATE TABLE{}", label,
+                                  meant ? format("; did you mean \"{}\"?", *meant) : ""));
+}
 
 void assume_durable(const ServerSite& site, const DurabilitySetting& setting, std::string_view key,
                     std::vector<std::string>& lines, DraftTable& table) {

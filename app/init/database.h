@@ -33,6 +33,11 @@ struct DurabilitySetting {
 void assume_durable(const ServerSite& site, const DurabilitySetting& setting, std::string_view key,
                     std::vector<std::string>& lines, DraftTable& table);
 
+/// Records that the columns of table `name`, shown as `label`, are invented. The name may be a
+/// misspelling of one of `defined`, the tables beside it.
+void guess_columns(const std::string& label, const std::string& name,
+                   const std::vector<std::string>& defined, DraftTable& server);
+
 /// A PostgreSQL `table` outside the schema public is "schema.table", and "schema." is any there.
 class DraftedServer {
  public:

@@ -94,12 +94,14 @@ class DraftedPostgres : public DraftedServer {
                     const std::string& columns) override {
     const auto wanted = table_named(database, table);
     create_schema(wanted);
-    if (try_part(database, format("CREATE TABLE {} ({})", postgres_table_sql(wanted), columns))
-            .empty()) {
-      table_.guesses.push_back(
-          format("the columns of {}: no file has a usable CREATE TABLE", wanted.label()));
-      table_.guessed.insert(Guessed::columns);
+    std::vector<std::string> defined;
+    for (const auto& each : tables_of(database)) {
+      if (const auto found = table_named(database, each); found.schema == wanted.schema)
+        defined.push_back(found.name);
     }
+    if (try_part(database, format("CREATE TABLE {} ({})", postgres_table_sql(wanted), columns))
+            .empty())
+      guess_columns(wanted.label(), wanted.name, defined, table_);
   }
 
   void create_database(const std::string& database) override {
