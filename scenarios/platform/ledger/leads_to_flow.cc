@@ -5,8 +5,8 @@
 #include <tuple>
 
 #include "reports/plain_text.h"
+#include "scenarios/common/cause.h"
 #include "scenarios/common/database_users.h"
-#include "scenarios/kafka/excuses.h"
 #include "scenarios/platform/ledger/leads_to_causes.h"
 #include "scenarios/platform/ledger/leads_to_items.h"
 #include "sim/base/text.h"
