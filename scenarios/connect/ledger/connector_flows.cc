@@ -100,7 +100,14 @@ std::vector<report::Flow> idle_flows(const Connectors& connectors, const Topics&
                        .to = report::sink_link(name),
                        .not_checked = "no matching topic has a record"});
     } else if (placed.is_source() && connector.server != nullptr && tables_of(connector).empty()) {
-      const auto wanted = placed.value("table.include.list") + placed.value("table.whitelist");
+      // All filters: a correct table.include.list matches nothing beside a wrong database list.
+      std::string wanted;
+      for (const auto& [key, value] : placed.config) {
+        const bool has_scope =
+            key.starts_with("database.") || key.starts_with("schema.") || key.starts_with("table.");
+        if (has_scope && key.ends_with("list") && !value.empty())
+          wanted += format("{}{}={}", wanted.empty() ? "" : " and ", key, value);
+      }
       flows.push_back({.kind = "capture",
                        .from = report::source_link(name),
                        .to = "its topics",

@@ -53,7 +53,7 @@ class ConnectorValidation : Validation {
     if (connector.is_log_based() && connector.uses_postgres())
       return check_wal_source(connector, database);
     if (database.empty() || databases.is_broken(database)) return;
-    if (connector.is_log_based()) return check_included_tables(connector, database);
+    if (connector.is_log_based()) return check_included_tables(connector);
     if (!databases.has_database(database)) {
       connector.fail(problems, "connection.url",
                      format("there is no [[database]] \"{}\"{}", database,
@@ -71,7 +71,7 @@ class ConnectorValidation : Validation {
       return connector.fail(problems, "database.dbname",
                             format("there is no [[database]] \"{}\"{}", database,
                                    suggestion(database, database_names())));
-    check_included_tables(connector, database);
+    check_included_tables(connector);
     const auto* server = server_of(plan.cluster, database);
     if (server == nullptr || !server->is_postgres ||
         connector.value("snapshot.mode") == "initial_only")
@@ -91,36 +91,41 @@ class ConnectorValidation : Validation {
           cured_by("plugin.name", "pgoutput"));
   }
 
-  /// As Debezium names them: "public.orders" in that PostgreSQL database, or "shop.orders" in any
-  /// database of that MariaDB server.
-  std::vector<std::string> capturable_tables(const ClusterDatabaseServer& server,
-                                             const std::string& database) const {
+  /// As Debezium names them: "public.orders" in its PostgreSQL database, or "shop.orders" in any
+  /// MariaDB database, because the list may misspell the database too.
+  std::vector<std::string> capturable_tables(const PlacedConnector& connector) const {
     std::vector<std::string> names;
-    if (server.is_postgres) {
-      for (const auto& table : databases.tables(database))
+    if (connector.uses_postgres()) {
+      for (const auto& table : databases.tables(connector.database()))
         names.push_back(table.find('.') == std::string::npos ? "public." + table : table);
       return names;
     }
-    for (const auto& each : server.databases) {
-      for (const auto& table : databases.tables(each.name + "@" + server.node))
-        names.push_back(each.name + "." + table);
+    for (const auto& server : plan.cluster.databases) {
+      if (server.is_postgres) continue;
+      for (const auto& each : server.databases) {
+        for (const auto& table : databases.tables(each.name + "@" + server.node))
+          names.push_back(each.name + "." + table);
+      }
     }
     return names;
   }
 
   // Only a notice, because a workload or a program may create the table later.
-  void check_included_tables(const PlacedConnector& connector, const std::string& database) {
-    const auto* server = server_of(plan.cluster, database);
-    if (server == nullptr) return;
-    const auto tables = capturable_tables(*server, database);
+  void check_included_tables(const PlacedConnector& connector) {
+    const auto tables = capturable_tables(connector);
+    const auto bare = [](const std::string& name) { return name.substr(name.rfind('.') + 1); };
     for (const auto& entry : connect::split_list(connector.value("table.include.list"))) {
       const auto pattern = Regex::parse(entry, Regex::Case::ignored);
-      if (pattern &&
-          std::ranges::none_of(tables, [&](const auto& table) { return pattern->matches(table); }))
-        connector.tell(
-            problems, "table.include.list",
-            format("\"{}\" matches no table of {}{}", entry,
-                   server->is_postgres ? database : server->node, suggestion(entry, tables)));
+      if (!pattern ||
+          std::ranges::any_of(tables, [&](const auto& table) { return pattern->matches(table); }))
+        continue;
+      // The common prefix alone would make "shop.users" near to "shop.ordrs".
+      auto similar = tables;
+      std::erase_if(similar,
+                    [&](const auto& table) { return !nearest(bare(entry), {bare(table)}); });
+      connector.tell(problems, "table.include.list",
+                     format("\"{}\" matches no table{}", entry,
+                            similar.empty() ? "" : suggestion(entry, similar)));
     }
   }
 
