@@ -112,7 +112,7 @@ std::vector<report::Flow> idle_flows(const Connectors& connectors, const Topics&
                        .from = report::source_link(name),
                        .to = "its topics",
                        .not_checked = format("the source {} captures no table{}", name,
-                                             wanted.empty() ? "" : ": none matches " + wanted)});
+                                             wanted.empty() ? "" : " with " + wanted)});
     }
   }
   return flows;

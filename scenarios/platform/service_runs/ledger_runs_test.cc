@@ -126,7 +126,7 @@ TEST(Ledger, DoesNotPassASourceThatCapturesNothing) {
                    capture_of_items("database.hostname=localhost\ntable.include.list=shop.itmes"));
 
   EXPECT_EQ(run.report.verdict, Verdict::unknown);
-  EXPECT_TRUE(has(run.trouble(), "none matches table.include.list=shop.itmes")) << run.trouble();
+  EXPECT_TRUE(has(run.trouble(), "no table with table.include.list=shop.itmes")) << run.trouble();
 }
 
 TEST(Ledger, FollowsATableThroughAnOnlineSchemaChange) {
