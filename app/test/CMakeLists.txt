@@ -35,6 +35,7 @@ logquake_library(service_test
     input_search.cc
     learning/joins.cc
     learning/learning.cc
+    learning/known_inputs.cc
     learning/merging.cc
     learning/own_effects.cc
     learning/prepared_effects.cc

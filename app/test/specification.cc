@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "app/test/input_search.h"
+#include "app/test/learning/known_inputs.h"
 #include "app/test/learning/learning.h"
 #include "app/test/learning/merging.h"
 #include "app/test/markers.h"
@@ -262,15 +263,16 @@ void report_notes(const Input& input, TestResult& result) {
 }
 
 /// Whether the inputs are new, or have new commands.
-bool update_inputs(Workbench& bench, const GivenInputs& given, TestResult& result) {
+bool update_inputs(Workbench& bench, const GivenInputs& given, bool relearns, TestResult& result) {
   auto& inputs = bench.file.plan.inputs;
   if (!inputs.empty() && !given.replaces_inputs()) {
     if (!lacks_commands(inputs, given)) return false;
     put_commands(given, run_with_repairs(bench, {}, "starting the programs").observation, inputs);
     return true;
   }
+  auto known = inputs;
   auto found = find_inputs(bench, given);
-  inputs = std::move(found.inputs);
+  inputs = joined_inputs(std::move(known), std::move(found.inputs), relearns, result.remarks);
   if (!found.problem.empty()) result.doubts.push_back(found.problem);
   if (inputs.empty()) return true;
   result.not_checked = std::move(found.left_out);
@@ -291,9 +293,10 @@ void space_inputs(Duration latency, Duration first_input, Trial& reference) {
 std::vector<LearntInput> specify(Workbench& bench, const GivenInputs& given, bool relearns,
                                  TestResult& result) {
   auto& inputs = bench.file.plan.inputs;
-  const bool is_new = update_inputs(bench, given, result);
+  const bool is_new = update_inputs(bench, given, relearns, result);
   std::vector<LearntInput> all;
   std::vector<std::string> reached;
+  std::vector<Input> updates;
   IdleConsumers idle;
   for (auto& input : inputs) {
     if (input.is_setup) continue;
@@ -312,16 +315,18 @@ std::vector<LearntInput> specify(Workbench& bench, const GivenInputs& given, boo
       add_once(reached,
                format("{}:{}", step.program, step.kind == Step::Kind::fetch ? step.topic : ""));
     all.push_back(with_reference(bench, input, std::move(lesson)));
-    if (auto update = is_new ? learn_update(bench, input) : std::nullopt) {
+    const bool has_update = std::ranges::any_of(inputs, [&input](const Input& each) {
+      return !each.update.empty() && has_same_sample(each, input);
+    });
+    if (auto update = is_new && !has_update ? learn_update(bench, input) : std::nullopt) {
+      updates.push_back(update->input);
       for (const auto& effect : update->input.effects) {
         for (const auto& line : unchecked_lines(effect)) add_once(result.not_checked, line);
       }
       all.push_back(std::move(*update));
     }
   }
-  for (const auto& each : all) {
-    if (is_new && !each.input.update.empty()) inputs.push_back(each.input);
-  }
+  std::ranges::move(updates, std::back_inserter(inputs));
   idle.report(result);
   if (!all.empty()) report_unreached(bench, reached, result);
   return all;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/test/campaign.h"
+#include "app/test/learning/known_inputs.h"
 #include "app/test/observed_file.h"
 #include "app/test/samples/samples.h"
 #include "app/test/saved_effects.h"
@@ -165,6 +166,7 @@ int test_with(Workbench& bench, TestResult result, const std::vector<Sample>& sa
   const Interruption interruption;
   const bool saves = settings.learn || given->replaces_inputs() || bench.file.plan.inputs.empty() ||
                      lacks_commands(bench.file.plan.inputs, *given);
+  const auto known = settings.learn ? std::vector<effects::Input>() : bench.file.plan.inputs;
   const auto inputs = specify(bench, *given, settings.learn, result);
   const auto known_doubts = result.doubts.size();
   report_broken_programs(bench, result);
@@ -175,7 +177,9 @@ int test_with(Workbench& bench, TestResult result, const std::vector<Sample>& sa
       !inputs.empty() && std::ranges::any_of(bench.file.plan.inputs, &Input::is_checked);
   // Likewise, the next test would pass without the sample.
   if (saves && has_effects && is_whole && !result.has_unused_sample && !Interruption::has_come()) {
-    if (const auto saved = save_effects(result.effects_file, bench.file); !saved)
+    auto file = bench.file;
+    restore_effects(known, file.plan.inputs);
+    if (const auto saved = save_effects(result.effects_file, file); !saved)
       return harness_trouble(saved.error().message);
   }
   if (only_learns) {

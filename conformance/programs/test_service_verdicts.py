@@ -71,6 +71,18 @@ def test_a_dead_letter_fails_until_it_is_accepted_and_only_if_it_has_the_input(p
     assert ("lost", "table shop.invoices") in harms(project.use("worker row empty-dead-letter").test(code=1))
 
 
+def test_a_repeated_sample_keeps_its_effects_until_learn_removes_them(project: Project) -> None:
+    project.use("worker row dead-letter").test(RECORD, code=1)
+    learnt = project.effects.read_text()
+    source = project.folder / "app.py"
+    source.write_text(source.read_text().replace("INSERT INTO invoices (order_id)", "INSERT INTO prices (id)"))
+    assert ("lost", "table shop.invoices") in harms(project.test(RECORD, code=1))
+    assert project.effects.read_text() == learnt
+    project.cli("test", "--allow-programs", "--seeds=1", "--out=out", "--learn", f"--sample={RECORD}", code=1)
+    assert "--learn removed" in " ".join(project.report()["remarks"])
+    assert "table shop.invoices" not in project.effects.read_text()
+
+
 def test_a_changelog_is_compared_by_its_last_value(project: Project) -> None:
     report = project.use("worker total").test(RECORD, code=1)
     assert harms(report) == {("duplicated", "topic totals by key"), ("race", "topic totals by key")}

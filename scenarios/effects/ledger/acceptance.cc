@@ -48,7 +48,8 @@ Difference pattern_of(const Difference& each) {
 
 std::vector<Difference> not_accepted(const std::vector<Difference>& differences,
                                      const std::string& input,
-                                     const std::vector<Acceptance>& accepted) {
+                                     const std::vector<Acceptance>& accepted,
+                                     bool is_acknowledged) {
   auto open = differences;
   for (const auto& acceptance : accepted) {
     const auto occurs = [&differences](const Difference& pattern) {
@@ -56,6 +57,7 @@ std::vector<Difference> not_accepted(const std::vector<Difference>& differences,
                                  [&](const auto& each) { return covers(pattern, each); });
     };
     if ((!acceptance.input.empty() && acceptance.input != input) ||
+        (is_acknowledged && acceptance.is_acknowledged == false) ||
         !std::ranges::all_of(acceptance.differences, occurs))
       continue;
     for (const auto& pattern : acceptance.differences)
@@ -75,10 +77,15 @@ std::vector<Acceptance> acceptances_of(const report::Deviation& deviation) {
   if (deviation.kind == report::Deviation::Kind::stuck) return {};
   std::vector<Difference> patterns;
   for (const auto& each : deviation.differences) add_once(patterns, pattern_of(each));
+  // A shared item belongs to no single input, and a duplicate is the same harm either way.
+  std::optional<bool> is_acknowledged;
+  if (deviation.number != 0 && deviation.kind != report::Deviation::Kind::duplicated)
+    is_acknowledged = deviation.is_acknowledged;
   if (std::ranges::any_of(patterns, &Difference::is_lack))
-    return {{deviation.input, std::move(patterns)}};
+    return {{deviation.input, std::move(patterns), is_acknowledged}};
   std::vector<Acceptance> all;
-  for (auto& pattern : patterns) all.push_back({deviation.input, {std::move(pattern)}});
+  for (auto& pattern : patterns)
+    all.push_back({deviation.input, {std::move(pattern)}, is_acknowledged});
   return all;
 }
 

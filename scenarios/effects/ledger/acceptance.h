@@ -11,7 +11,7 @@ namespace logquake::scenario::effects {
 /// What remains when each acceptance that applies as a whole is taken away.
 std::vector<Difference> not_accepted(const std::vector<Difference>& differences,
                                      const std::string& input,
-                                     const std::vector<Acceptance>& accepted);
+                                     const std::vector<Acceptance>& accepted, bool is_acknowledged);
 
 /// Whether a deviation that a longer or busier run also has without faults is the service's normal course,
 /// such as a late clean-up or a stock that is sold out. An effect that never came is not, and neither is

@@ -21,6 +21,19 @@ TEST(ControlRun, ExcusesAnotherCourseButNoPlainLoss) {
     EXPECT_EQ(excuses(Kind::lost, {lack}), std::pair(false, false));
 }
 
+TEST(Acceptance, OfAFailedInputCoversNoAcknowledgedOne) {
+  report::Deviation failed{
+      .kind = Kind::half_done, .number = 1, .differences = {{Reason::missing}}};
+  const auto remains = [&failed](bool is_acknowledged) {
+    return not_accepted(failed.differences, "", acceptances_of(failed), is_acknowledged).size();
+  };
+  EXPECT_EQ(remains(false), 0U);
+  EXPECT_EQ(remains(true), 1U);
+
+  failed.is_acknowledged = true;
+  EXPECT_EQ(remains(false) + remains(true), 0U);
+}
+
 TEST(ControlRun, ExcusesALateTimerButNoRace) {
   EXPECT_EQ(excuses(Kind::lost, {Reason::gone}), std::pair(true, false));
   EXPECT_EQ(excuses(Kind::duplicated, {Reason::too_many}), std::pair(true, false));

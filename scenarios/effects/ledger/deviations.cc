@@ -83,7 +83,7 @@ class Comparison {
     std::map<EffectPlace, std::vector<Difference>> places;
     for (const auto& each : differences) places[each.place].push_back(each);
     for (auto& [place, own] : places) {
-      auto open = not_accepted(own, base.input, plan_.accepted);
+      auto open = not_accepted(own, base.input, plan_.accepted, base.is_acknowledged);
       open.empty() ? add(base, Kind::other_outcome, own) : add(base, kind, std::move(open));
     }
   }
@@ -101,7 +101,7 @@ class Comparison {
     base.moved = state.moved;
     add_evidence(state.items, base);
     add_evidence(state.prepared, base);
-    auto open = not_accepted(state.outcome, base.input, plan_.accepted);
+    auto open = not_accepted(state.outcome, base.input, plan_.accepted, base.is_acknowledged);
     if (std::ranges::any_of(open, &Difference::is_lack))
       return add(base, kind_of_lack(state, base), state.outcome);
     // Unless the plan is strict, a new place may be one that the code got after its effects were learnt.

@@ -213,7 +213,7 @@ std::optional<report::Deviation> race_deviation(const EffectsPlan& plan, const R
   if (deviation.differences.empty()) return std::nullopt;
   if (!plan.race->counts_repeats && fewest_differences(*plan.race, found, false).empty())
     deviation.kind = Kind::repeated;
-  if (not_accepted(deviation.differences, deviation.input, plan.accepted).empty())
+  if (not_accepted(deviation.differences, deviation.input, plan.accepted, true).empty())
     deviation.kind = Kind::other_outcome;
   return deviation;
 }

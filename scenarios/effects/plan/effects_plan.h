@@ -46,6 +46,8 @@ inline bool is_input_topic(const Input& input, const EffectPlace& place) {
 struct Acceptance {
   std::string input{};  // its title; empty: all
   std::vector<Difference> differences{};
+  /// False: it applies only to an input that failed, so that it excuses no loss.
+  std::optional<bool> is_acknowledged{};
 
   bool operator==(const Acceptance&) const = default;
 };

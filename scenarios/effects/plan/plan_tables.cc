@@ -114,6 +114,7 @@ Effect read_effect(TableReader& table) {
 
 Acceptance read_acceptance(TableReader& table) {
   Acceptance acceptance{table.text("input")};
+  if (table.has("acknowledged")) acceptance.is_acknowledged = table.boolean("acknowledged", true);
   for (auto& each : table.tables("difference")) {
     if (!each.has("kind")) each.required_text("kind");
     acceptance.differences.push_back(
@@ -375,6 +376,8 @@ Value to_value(const std::vector<Acceptance>& accepted) {
       put(table, "value", difference.found);
     }
     put(tables.emplace_back(), "input", each.input);
+    if (each.is_acknowledged)
+      tables.back().set("acknowledged", Value::of_boolean(*each.is_acknowledged));
     tables.back().set("difference", Value::of_list(std::move(differences)));
   }
   Value document;
