@@ -199,7 +199,7 @@ TEST_F(Play, ALinkBeyondItsLimitsIsRefused) {
   EXPECT_PRED_FORMAT2(IsSubstring, "longer than",
                       refusal("#run=" + std::string(longest_link + 1, 'A')));
   EXPECT_PRED_FORMAT2(IsSubstring, "holds more than", refusal(link_of(std::string(10 << 20, ' '))));
-  EXPECT_PRED_FORMAT2(IsSubstring, "JSON object", refusal(link_of(std::string(100'000, '['))));
+  EXPECT_PRED_FORMAT2(IsSubstring, "128 levels", refusal(link_of(std::string(100'000, '['))));
   EXPECT_FALSE(run_link({.steps = Texts(most_link_steps + 1, "heal")}));
   EXPECT_PRED_FORMAT2(IsSubstring, "longer than 60 minutes",
                       refusal_of({.toml = preset("replication"), .steps = {"work 24h"}}));

@@ -8,6 +8,7 @@ add_library(logquake_gateway
   listening_port.cc
   live_page.cc
   play_server.cc
+  tab_process.cc
   port_wishes.cc
   served_platform.cc
   stop_signals.cc)

@@ -4,8 +4,8 @@
 #include <boost/asio/signal_set.hpp>
 #include <list>
 
-#include "harness/play/playground.h"
 #include "harness/serve/control_server.h"
+#include "harness/serve/tab_process.h"
 
 namespace logquake::scenario {
 namespace {
@@ -15,13 +15,13 @@ class BrowserTabs {
  public:
   BrowserTabs(const Catalog& catalog, const SharedRun& first) : catalog_(catalog), first_(first) {}
 
-  Playground& playground_of(const std::string& name) {
+  TabProcess& playground_of(const std::string& name) {
     constexpr std::size_t most_tabs = 8;  // chosen: a run takes tens of megabytes
     if (const auto known = std::ranges::find(tabs_, name, &Tab::name); known != tabs_.end()) {
       tabs_.splice(tabs_.begin(), tabs_, known);
     } else {
       if (tabs_.size() == most_tabs) tabs_.pop_back();
-      tabs_.push_front({name, std::make_unique<Playground>(catalog_, first_)});
+      tabs_.push_front({name, std::make_unique<TabProcess>(catalog_, first_)});
     }
     return *tabs_.front().playground;
   }
@@ -29,7 +29,7 @@ class BrowserTabs {
  private:
   struct Tab {
     std::string name;
-    std::unique_ptr<Playground> playground;
+    std::unique_ptr<TabProcess> playground;
   };
   const Catalog& catalog_;
   const SharedRun& first_;

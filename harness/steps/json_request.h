@@ -31,6 +31,9 @@ inline std::string with_raw_field(const OrderedJson& object, std::string_view ke
 class JsonRequest {
  public:
   explicit JsonRequest(std::string_view line) {
+    if (is_nested_too_deeply(line))
+      throw std::invalid_argument(
+          format("expected JSON with at most {} levels of nesting", deepest_json));
     try {
       json_ = parse_whole<OrderedJson>(line);
     } catch (const std::exception&) {

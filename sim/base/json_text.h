@@ -7,6 +7,11 @@
 
 namespace logquake {
 
+/// Copying or printing a value recurses, also on the small stack of a fiber.
+inline constexpr int deepest_json = 128;
+/// Whether arrays and objects nest deeper than that. Both parsers refuse such a text.
+bool is_nested_too_deeply(std::string_view json);
+
 /// Throws Json::parse_error.
 template <class Json>
 Json parsed_json(std::string_view text);
