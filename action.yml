@@ -8,8 +8,11 @@ inputs:
     description: A scenario file or a built-in scenario, by default logquake.toml. For test, a project's folder or a scenario file, by default the current folder
     default: ''
   forbid:
-    description: For hunt, the harms that fail the step although the configuration allows them, such as loss,duplicates
-    default: loss
+    description: For hunt, the harms that fail the step besides lost or wrong data, such as duplicates,reordering
+    default: ''
+  allow:
+    description: For hunt, the lost or wrong data that is intended, such as kafka.acks-1:topic=metrics
+    default: ''
   seeds:
     description: The range of seeds, by default 1..200 for hunt and 1..3 for test
     default: ''
@@ -31,6 +34,7 @@ runs:
         INPUT_COMMAND: ${{ inputs.command }}
         INPUT_SCENARIO: ${{ inputs.scenario }}
         INPUT_FORBID: ${{ inputs.forbid }}
+        INPUT_ALLOW: ${{ inputs.allow }}
         INPUT_SEEDS: ${{ inputs.seeds }}
         INPUT_OUT: ${{ inputs.out }}
         INPUT_ARGUMENTS: ${{ inputs.arguments }}

@@ -4,6 +4,7 @@
 #include <new>
 
 #include "app/init/init.h"
+#include "app/init/source_writes.h"
 #include "app/own_library.h"
 #include "app/test/test_command.h"
 #include "harness/cli/command_line.h"
@@ -81,6 +82,7 @@ int main(int argc, char** argv) {
   catalog.add(logquake::scenario::services_kit());
   catalog.add(logquake::scenario::gossip_kit());
   catalog.set_environment_drafter(logquake::scenario::init::draft_scenario);
+  catalog.set_write_drafter(logquake::scenario::init::writes_to_sources);
   catalog.set_service_tester(logquake::scenario::service_test::test_services);
   logquake::scenario::add_own_library(catalog);
   return logquake::scenario::run_command_line(argc, argv, catalog, logquake_commit);

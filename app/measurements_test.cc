@@ -67,8 +67,8 @@ TEST_F(Measurements, TellAFrozenDatabaseFromAFrozenWorker) {
 }
 
 TEST_F(Measurements, ShowAllowedLossInItsRowAndNotInGreen) {
-  const auto rows =
-      rows_of({"kafka-acks-1", "--set", "expect=[]", "--vary", "workload.0.properties/acks=1,all"});
+  const auto rows = rows_of({"kafka-acks-1", "--set", "expect=[]", "--allow", "kafka.acks-1",
+                             "--vary", "workload.0.properties/acks=1,all"});
   const auto page = testing::content_of("h/hunt.html");
 
   EXPECT_EQ(rows[0].at("harms").at(0).at("harm"), "loss");

@@ -47,7 +47,8 @@ process_crash = { node = "leader-of:orders-0" }
 };
 
 TEST_F(Headline, OfARunHasTheLossAndItsSetting) {
-  const auto answer = ask({"run", "./lossy.toml", "--seed", "1", "--out", "r"});
+  const auto answer =
+      ask({"run", "./lossy.toml", "--seed", "1", "--out", "r", "--allow", "kafka.acks-1"});
 
   EXPECT_EQ(answer.code, 0);
   expect_in(answer.out, "DATA LOSS  lossy  seed 1: PASSED, because this configuration allows it");
@@ -62,8 +63,19 @@ TEST_F(Headline, OfARunHasTheLossAndItsSetting) {
   EXPECT_EQ(ask({"run", "./lossy.toml", "--seed", "1", "--out", "r", "--forbid", "loss"}).code, 1);
 }
 
+TEST_F(Headline, OfALossFailsByDefaultAndHasTheLineThatAllowsIt) {
+  const auto answer = ask({"run", "./lossy.toml", "--seed", "1", "--out", "r"});
+
+  EXPECT_EQ(answer.code, 1);
+  expect_in(answer.out, "VIOLATED  lossy  seed 1: data was lost");
+  expect_in(answer.out, "--allow kafka.acks-1:topic=orders");
+  EXPECT_EQ(ask({"run", "./lossy.toml", "--allow", "kafka.acks-1:topic=orders"}).code, 0);
+  EXPECT_EQ(ask({"run", "./lossy.toml", "--allow", "kafka.acks-1:topic=other"}).code, 1);
+}
+
 TEST_F(Headline, OfAHuntAddsUpItsRuns) {
-  const auto answer = ask({"hunt", "./lossy.toml", "--seeds", "1..3", "--out", "h"});
+  const auto answer =
+      ask({"hunt", "./lossy.toml", "--seeds", "1..3", "--out", "h", "--allow", "kafka.acks-1"});
 
   EXPECT_EQ(answer.code, 0);
   expect_in(answer.out, allowed_);

@@ -42,6 +42,7 @@ std::map<std::string, std::string> exemptions() {
       {"they only choose settings, before a run", ".variables, records.library"},
       {"they only narrow a run; the scenarios of `init` use them",
        "cluster.assumed, consume.has_offsets"},
+      {"it turns a power loss into wipe_disk, which swarms draw", "cluster.ephemeral_storage"},
       {"built-in scenarios start no real servers; conformance/faults runs them",
        "action=unregister-broker, cluster.log_level, cluster.placement, cluster.runtime, "
        "cluster.release, connect.debezium_release, connect.plugins, connect.runtime, "

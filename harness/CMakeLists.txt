@@ -73,6 +73,8 @@ add_library(logquake_engine_core
   scenario/counts.cc
   scenario/covers_table.cc
   scenario/default_mix.cc
+  scenario/first_start.cc
+  scenario/stored_defaults.cc
   scenario/fact_filter.cc
   scenario/fact_kinds.cc
   scenario/fault_chain.cc

@@ -3,6 +3,8 @@
 #include <array>
 
 #include "harness/document/patterns.h"
+#include "importers/client_names.h"
+#include "importers/code/source_code.h"
 #include "sim/base/ascii.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
@@ -102,6 +104,18 @@ constexpr LibraryRow library_rows[] = {
      "partition.assignment.strategy=roundrobin",
      AutoCommit::each_batch}};
 
+/// Libraries, and the common settings for which they have no option.
+constexpr std::pair<std::string_view, std::string_view> missing_settings[] = {
+    {"librdkafka confluent-kafka confluent-kafka-go confluent-kafka-dotnet rust-rdkafka "
+     "node-rdkafka "
+     "confluent-js sarama kafka-go franz-go kafkajs nestjs",
+     "max.poll.records max.block.ms"},
+    {"sarama kafka-go kafkajs nestjs aiokafka", "delivery.timeout.ms"},
+    {"kafkajs nestjs", "linger.ms"},
+    {"aiokafka", "retries max.block.ms"},
+    {"aiokafka kafka-go", "max.in.flight.requests.per.connection"},
+    {"kafka-python aiokafka sarama kafka-go franz-go kafkajs nestjs", "enable.auto.offset.store"}};
+
 std::vector<std::string> blank_separated(std::string_view text) {
   std::vector<std::string> words;
   for (const auto& word : all_matches(text, R"(\S+)")) words.push_back(word.groups[0]);
@@ -114,6 +128,19 @@ void add_library_defaults(std::string_view text, std::map<std::string, std::stri
 }
 
 }  // namespace
+
+bool ClientLibrary::has_setting(const std::string& setting) const {
+  if (is_java) return true;
+  if (setting == "enable.idempotence" || setting == "transactional.id") return has_idempotence;
+  for (const auto& [names, missing] : missing_settings) {
+    if (contains(blank_separated(names), name) && contains(blank_separated(missing), setting))
+      return false;
+  }
+  const auto plain = plain_name(setting);
+  return producer_defaults.contains(setting) || consumer_defaults.contains(setting) ||
+         !client_setting_named(plain, "producer").empty() ||
+         !client_setting_named(plain, "consumer").empty();
+}
 
 Result<ClientLibrary> client_library(std::string_view text) {
   const auto parts = all_matches(

@@ -25,6 +25,9 @@ struct ClientLibrary {
   AutoCommit auto_commit = AutoCommit::earlier_polls;
   bool has_idempotence = true;
   bool is_java = false;
+
+  /// Whether it has an option for this setting of the Java client, under any name.
+  bool has_setting(const std::string& setting) const;
 };
 
 /// "sarama" or "kafka-python 2.0.2". Without a version, the newest. Errors: what was expected.

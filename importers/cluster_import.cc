@@ -31,11 +31,22 @@ std::string kafka_version_of(const std::string& image, bool has_zookeeper) {
   return !has_zookeeper && (is_latest || has_match(tag, of_kafka_4)) ? "4." : "";
 }
 
-void choose_release(const std::string& version, const ImportSite& site) {
+/// `written` is the version or the image as the user's file has it.
+void choose_release(const std::string& version, const std::string& written,
+                    const ImportSite& site) {
   const bool chooses_zookeeper = site.table.find("zookeeper") != nullptr ||
                                  site.table.find("zoo_cfg") != nullptr ||
                                  text_under(site.table, "quorum") == "zookeeper";
   if (version.starts_with("4.") && !chooses_zookeeper) fill_in(site, "version", "4.3");
+  const std::string simulated = text_under(site.table, "version").starts_with('4') ? "4.3" : "3.7";
+  // Confluent Platform 7.7 is Kafka 3.7, and 8.3 is Kafka 4.3.
+  const auto number = !has_match(written, "confluentinc/") ? simulated
+                      : simulated == "4.3"                 ? "8.3"
+                                                           : "7.7";
+  if (!written.empty() && text_under(site.table, "runtime") != "real" &&
+      !has_match(written, format(R"((^|:|kafka-|:2\.1\d-)\Q{}\E(\D|$))", number)))
+    site.problems.leave_out(
+        format("Kafka {}: the model of Kafka {} stands in for it", written, simulated));
 }
 
 TopicDefinition as_in_production(TopicDefinition topic, const ImportSite& site) {
@@ -156,7 +167,7 @@ Settings import_development_cluster(const ConfigFile& file, const ImportSite& si
   if (!own.empty()) site.problems.take(own, true);
   for (const auto& path : own.files()) site.problems.note_file(path);
   if (const auto version = text_under(table, "version"); !version.empty()) {
-    choose_release(version, site);
+    choose_release(version, "", site);
     settings.set_default({"process.roles", "broker,controller", file.at});
   }
   add_topics(cluster_in(file, *site.symbols, own).topics, file, site);
@@ -195,13 +206,22 @@ Settings import_cluster(const ConfigFile& file, const ImportSite& site) {
   if (file.format != ConfigFile::Format::compose)
     fill_in(site, "brokers", cluster.brokers.value, cluster.brokers.at);
   add_topics(cluster.topics, file, site);
-  report_ephemeral_storage(file.documents, site.problems);
+  const auto broker_services = with_role(file.services, Role::broker);
+  const auto lacks_volume = [](const auto& each) { return each.lacks_volume; };
+  const auto without_volume = std::ranges::count_if(broker_services, lacks_volume);
+  if (has_only_ephemeral_storage(file.documents, site.problems) || cluster.lacks_volumes ||
+      (without_volume > 0 && without_volume == std::ssize(broker_services))) {
+    if (site.table.find("ephemeral_storage") == nullptr)
+      site.table.set("ephemeral_storage", Value::of_boolean(true)).place = site.table.place;
+  } else if (without_volume > 0) {
+    leave_out_at(file.at, site.problems, std::string(mixed_storage));
+  }
   report_further_clusters(file, site.problems);
   if (const auto brokers = with_role(file.services, Role::broker); !brokers.empty()) {
     compare_count(brokers, site, "brokers", 3);
     choose_release(
         kafka_version_of(brokers.front().image, !with_role(file.services, Role::zookeeper).empty()),
-        site);
+        brokers.front().image, site);
     const auto ensemble = with_role(file.services, Role::zookeeper);
     compare_count(ensemble, site, "zookeeper", 1);
     Settings unread;
@@ -223,7 +243,7 @@ Settings import_cluster(const ConfigFile& file, const ImportSite& site) {
   }
   const auto clusters = resources_of(file.documents, "Kafka");
   if (clusters.empty() && cluster.has_cluster) {
-    choose_release(cluster.version, site);
+    choose_release(cluster.version, cluster.version, site);
     return cluster.settings;
   }
   if (clusters.empty())
@@ -235,7 +255,8 @@ Settings import_cluster(const ConfigFile& file, const ImportSite& site) {
         "no KafkaNodePool in this file gives the number of brokers; the run has brokers = 3");
   }
   fill_in(site, "zookeeper", clusters.front()["spec"]["zookeeper"]["replicas"].text);
-  choose_release(clusters.front()["spec"]["kafka"]["version"].text, site);
+  const auto& version = clusters.front()["spec"]["kafka"]["version"].text;
+  choose_release(version, version, site);
   return strimzi_broker_settings(clusters.front(), site.problems);
 }
 

@@ -365,7 +365,7 @@ class DocumentImport {
       return;
     auto& first = databases->elements().front();
     first.set("my_cnf", text_value(*compose_with_mysql_));
-    problems_.notice(
+    problems_.inform(
         first.place,
         "database.0 has no my_cnf: it gets the options of the compose file's database service");
   }
@@ -384,7 +384,7 @@ class DocumentImport {
       if (own->find(identity.key) != nullptr && own->find(entry.key) == nullptr) {
         own->set(entry.key, entry.value);
       } else if (own->find(entry.key) != nullptr && !(*own->find(entry.key) == entry.value)) {
-        problems_.notice(own->place,
+        problems_.inform(own->place,
                          format("{} {}: `{}` replaces what the imported file sets", addition.list,
                                 found_phrase(identity.value), entry.key));
       }

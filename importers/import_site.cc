@@ -35,7 +35,7 @@ void fill_in(const ImportSite& site, const std::string& key, const std::string& 
   if (const auto* own = site.table.find(key); own == nullptr) {
     site.table.set(key, value).place = site.table.place;
   } else if (!(*own == value)) {
-    site.problems.notice(own->place, format("{}: the file has {} = {}; the scenario's {} is used",
+    site.problems.inform(own->place, format("{}: the file has {} = {}; the scenario's {} is used",
                                             site.path, key, text, found_phrase(*own)));
   }
 }

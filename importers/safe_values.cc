@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 
@@ -63,6 +64,32 @@ constexpr auto safe_values = std::to_array<SafeValue>({
     {"overflow", "reject-publish"},
 });
 
+/// The settings whose weaker values can be advice. All others stay at their safest.
+struct WeakerValue {
+  std::string_view name;
+  std::string_view values;  // empty: all but the safest
+  std::string_view price;
+};
+
+constexpr auto weaker_values = std::to_array<WeakerValue>({
+    {"retries", "", "a send fails once its retries are used up"},
+    {"partitioner.class", "",
+     "the records of one key may reach several partitions, and so lose their order"},
+    {"errors.tolerance", "",
+     "a record that fails is skipped, and only a dead letter queue keeps it"},
+    {"snapshot.mode", "no_data,never,schema_only",
+     "rows that exist before the first start are never copied"},
+    {"snapshot.mode", "always,when_needed",
+     "a new snapshot sends all rows again, and misses the deletes since the last offset"},
+    {"snapshot.mode", "recovery,schema_only_recovery",
+     "changes are misread if a schema has changed since the last offset"},
+    {"event.processing.failure.handling.mode", "warn,skip,ignore",
+     "a change that cannot be read is skipped"},
+    {"inconsistent.schema.handling.mode", "warn,skip",
+     "the changes of an unknown table are skipped"},
+    {"behavior.on.null.values", "ignore", "deletes do not reach the target"},
+});
+
 SafeValue safe_value_named(std::string_view name) {
   const auto* found = std::ranges::find(safe_values, name, &SafeValue::name);
   return found == safe_values.end() ? SafeValue{} : *found;
@@ -76,6 +103,16 @@ std::vector<std::string> values_by_safety(std::string_view name) {
     const bool has_prefix = name.ends_with(format(".{}", row.name)) && row.name != "retries";
     if (!row.riskier.empty() && (name == row.name || has_prefix))
       return list_value(format("{},{}", row.safest, row.riskier));
+  }
+  return {};
+}
+
+std::string price_of_value(std::string_view name, std::string_view value) {
+  for (const auto& row : weaker_values) {
+    if (name != row.name && !name.ends_with(format("override.{}", row.name))) continue;
+    if (row.values.empty() ? value != safest_value(row.name)
+                           : contains(list_value(row.values), std::string(value)))
+      return format("With {}={}, {}.", name, value, row.price);
   }
   return {};
 }

@@ -17,4 +17,7 @@ std::string safest_value(std::string_view name);
 /// Whether the setting has a safest value, and no advice may propose another one.
 bool must_stay_safest(std::string_view name);
 
+/// Returns the guarantee that this value gives up, as a sentence, or an empty text.
+std::string price_of_value(std::string_view name, std::string_view value);
+
 }  // namespace logquake::scenario::config

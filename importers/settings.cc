@@ -35,8 +35,8 @@ void Location::fail(Problems& problems, const std::string& message,
   problems.add_in(file.empty() ? problems.file() : file, place, message, cause);
 }
 
-void Location::notice(Problems& problems, const std::string& message) const {
-  problems.notice_in(file.empty() ? problems.file() : file, place, message);
+void Location::notice(Problems& problems, const std::string& message, ProblemCause cause) const {
+  problems.notice_in(file.empty() ? problems.file() : file, place, message, std::move(cause));
 }
 
 void Location::leave_out(Problems& problems, const std::string& message) const {

@@ -16,7 +16,7 @@ struct Location {
   Place place;
 
   void fail(Problems& problems, const std::string& message, const ProblemCause& cause = {}) const;
-  void notice(Problems& problems, const std::string& message) const;
+  void notice(Problems& problems, const std::string& message, ProblemCause cause = {}) const;
   /// A notice that every result repeats, because the part could change the result.
   void leave_out(Problems& problems, const std::string& message) const;
 };

@@ -366,6 +366,7 @@ void Cluster::place_workers(sim::Simulation& simulation) const {
   for (const auto& node : connect_nodes()) {
     auto worker = worker_settings();
     if (settings_.release.is_kafka_4()) worker.fencing_timeout_ms = 30'000;  // request.timeout.ms
+    worker.new_sources = settings_.new_sources;
     worker.stop_switch = switches[node] = std::make_shared<std::function<void()>>();
     simulation.add_node(node,
                         [worker, may_start = settings_.have_topics_been_created](sim::Node& self) {

@@ -95,6 +95,9 @@ struct ClusterSettings {
   mutable std::pair<std::string, std::shared_ptr<const kafka::BrokerConfig>> parsed_brokers{};
   /// PostgreSQL primaries that a failover has replaced: they do not start again. May be null.
   std::shared_ptr<const std::set<std::string>> fenced_servers{};
+  /// See connect::WorkerConfig::new_sources and postgres::ServerSettings::is_warming_up.
+  std::shared_ptr<const std::set<std::string>> new_sources{};
+  std::shared_ptr<const bool> is_warming_up{};
 };
 
 /// What that PostgreSQL server of the cluster starts with.

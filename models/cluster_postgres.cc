@@ -29,6 +29,7 @@ postgres::ServerSettings postgres_settings_of(const ClusterSettings& cluster,
       settings.primary = {{other.node, other.port}, {other.user, other.password}};
     }
   }
+  settings.is_warming_up = cluster.is_warming_up;
   if (server.delay > Duration::zero())
     postgres::read_postgresql_conf(format("recovery_min_apply_delay={}", server.delay / 1ms),
                                    settings);

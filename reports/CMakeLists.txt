@@ -26,6 +26,7 @@ add_library(logquake_reports
   story/older_texts.cc
   bans.cc
   judge/causes.cc
+  judge/data_rules.cc
   judge/dead_links.cc
   judge/deviation_rules.cc
   judge/findings.cc

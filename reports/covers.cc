@@ -67,7 +67,7 @@ bool has_unrun_code(const Covers& covers) {
 }
 
 void add_covers(Covers& all, const Covers& more) {
-  for (const auto part : {&Covers::files, &Covers::guessed, &Covers::left_out}) {
+  for (const auto part : {&Covers::files, &Covers::guessed, &Covers::left_out, &Covers::notices}) {
     for (const auto& item : more.*part) {
       if (!contains(all.*part, item)) (all.*part).push_back(item);
     }
@@ -87,6 +87,8 @@ std::vector<std::string> covers_lines(const Covers& covers, std::size_t columns)
   if (!covers.guessed.empty())
     lines.push_back(line_of_items("Guessed", covers.guessed, "; ", columns));
   if (!left_out.empty()) lines.push_back(line_of_items("Left out", left_out, "; ", columns));
+  if (!covers.notices.empty())
+    lines.push_back(line_of_items("Notice", covers.notices, "; ", columns));
   return lines;
 }
 
@@ -99,6 +101,7 @@ std::string covers_list(const Covers& covers) {
   add("Covers", covers.files);
   add("Guessed", covers.guessed);
   add("Left out", covers.left_out);
+  add("Notices", covers.notices);
   return text;
 }
 

@@ -17,19 +17,27 @@ struct Covers {
   std::vector<std::string> files{};
   std::vector<std::string> guessed{};
   std::vector<std::string> left_out{};
+  /// What the user asked for and did not get, such as a misspelt table or setting.
+  std::vector<std::string> notices{};
 
-  bool has_gaps() const { return !guessed.empty() || !left_out.empty(); }
+  bool has_gaps() const { return !guessed.empty() || !left_out.empty() || !notices.empty(); }
   bool operator==(const Covers&) const = default;
-  LOGQUAKE_FIELDS(files, guessed, left_out);
+  template <class Io>
+  void io(Io& io) {
+    io("files", files);
+    io("guessed", guessed);
+    io("left_out", left_out);
+    io.unless_empty("notices", notices);
+  }
 };
 
 /// Adds what `all` lacks of `more`.
 void add_covers(Covers& all, const Covers& more);
 
-/// At most three lines: files, guesses and what was left out. Empty ones are left out, and lists are shortened to `columns`.
+/// A line each for files, guesses, what was left out, and notices. Empty ones are left out, and lists are shortened to `columns`.
 std::vector<std::string> covers_lines(const Covers& covers, std::size_t columns = 200);
 
-/// The same three parts in full, with an indented line for each item.
+/// The same parts in full, with an indented line for each item.
 std::string covers_list(const Covers& covers);
 
 }  // namespace logquake::report

@@ -29,6 +29,10 @@ constexpr std::array<Harm, 11> every(Harm) {
           imprecision, filtering,  double_runs, stale_reads, lost_locks};
 }
 
+constexpr bool is_wrong_data(Harm harm) {
+  return harm == Harm::divergence || harm == Harm::staleness;
+}
+
 /// As `--forbid` and JSON spell it: "loss", "double-runs".
 std::string_view name_of(Harm harm);
 std::optional<Harm> harm_named(std::string_view name);

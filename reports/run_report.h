@@ -63,6 +63,8 @@ struct Anomaly {
   std::string item{};
   std::string entry{};  // see FlowCause
   std::string why{};    // the end of `message`, or else when the excuse applies
+  /// The harm may end, or never reach the user's data, so only a flow fails the run on it. Not stored.
+  bool is_indirect = false;
 
   /// Whether the user's program is at fault, and not a setting.
   bool is_program_bug() const { return excuse.starts_with("program."); }
@@ -81,6 +83,8 @@ struct Violation {
   std::vector<std::string> subjects{};
   /// What it would be without `forbid`. Where a flow counts the harm, only `harm` is set.
   std::optional<Anomaly> forbidden{};
+  /// Set if the harm fails by default: the value for --allow, which is empty without a known cause.
+  std::optional<std::string> allow{};
 };
 
 /// A step of the fault plan that struck.
@@ -196,6 +200,10 @@ struct RunReport {
   std::map<std::string, std::string> actions{};
   /// Each change. Only of recorded runs; not stored.
   std::optional<std::vector<BlockedLinks>> blocked_links{};
+  bool attacks_first_start =
+      false;  // the scenario asked for faults before the platform had settled
+  /// The run is unknown only because a writer wrote nothing. Not stored.
+  bool wrote_nothing = false;
 };
 
 /// "The verdict changed: ..." for such a replay; empty for every other run.

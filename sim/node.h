@@ -178,7 +178,8 @@ class alignas(64) Node {
   Random random_;
   std::uint64_t name_hash_;
   NodeId id_;
-  bool alive_ = false;    // its process runs
+  bool alive_ = false;  // its process runs
+  bool has_ephemeral_disk_ = false;
   bool powered_ = false;  // the machine answers at all
   bool paused_ = false;
   bool is_buggified_ = false;  // as the run's options say

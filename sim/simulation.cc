@@ -202,8 +202,11 @@ void Simulation::lose_power(NodeId id, EventId cause, PowerFate fate) {
     const auto losses = struck.disk_->lose_power(fate);
     const NodeLostPower fact{struck.name(), losses.pages_lost, losses.pages_torn, losses.files};
     struck.state_fact(fact_type<NodeLostPower>, &fact, &cause);
+    if (struck.has_ephemeral_disk_) wipe_disk(id, cause);
   });
 }
+
+void Simulation::make_disk_ephemeral(NodeId id) { node(id).has_ephemeral_disk_ = true; }
 
 void Simulation::wipe_disk(NodeId id, EventId cause) {
   on_main([this, id, cause] {

@@ -89,6 +89,8 @@ class Simulation {
   void lose_power(NodeId node, EventId cause = {}, PowerFate fate = PowerFate::drawn);
   /// The machine loses power, if it has any, and its disk is a new one; restart() starts it on it.
   void wipe_disk(NodeId node, EventId cause = {});
+  /// From now on each loss of power also empties the node's disk.
+  void make_disk_ephemeral(NodeId id);
   /// The same, with the disk of Disk::take_snapshot(). There must be a snapshot.
   void restore_disk(NodeId node, EventId cause = {});
   /// Starts what is down; what is up is crashed first.

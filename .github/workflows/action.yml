@@ -12,5 +12,4 @@ jobs:
       - uses: ./
         with:
           scenario: users-table-to-replica
-          forbid: loss
           seeds: 1..20

@@ -28,6 +28,7 @@ add_library(logquake_init
   modules.cc
   postgres_rows.cc
   postgres_server.cc
+  source_writes.cc
   program_commands.cc
   program_flows.cc
   program_imports.cc

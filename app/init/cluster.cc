@@ -15,7 +15,8 @@ namespace {
 
 using config::Role;
 
-/// With more replicas than brokers the topic is never created, and nothing would be tested.
+/// With more replicas than brokers the topic is never created. This repairs only a guess of init: the
+/// number of brokers, or that two files belong together.
 void cap_replication(DraftTable& table, const std::string& name, std::string_view otherwise,
                      int brokers, const Draft& draft) {
   const auto text = draft.text_of(table);
@@ -182,8 +183,10 @@ std::string add_own_cluster(const ClusterSource& source, int brokers, Draft& dra
       table.keys.emplace_back("zoo_cfg", toml_list(deployment->parts));
     }
   }
-  cap_replication(table, "offsets.topic.replication.factor", "3", brokers, draft);
-  cap_replication(table, "default.replication.factor", "1", brokers, draft);
+  if (deployment == nullptr || source.brokers == 0) {
+    cap_replication(table, "offsets.topic.replication.factor", "3", brokers, draft);
+    cap_replication(table, "default.replication.factor", "1", brokers, draft);
+  }
   return draft.add(table);
 }
 
@@ -228,7 +231,7 @@ std::string add_sasl_users(const std::map<std::string, std::string>& passwords, 
 DraftedCluster add_cluster(const Project& project, Draft& draft) {
   const auto source = cluster_source(project);
   report_other_services(project, source.deployment, draft);
-  DraftedCluster cluster{.is_assumed = source.is_development};
+  DraftedCluster cluster{.is_assumed = source.is_development, .source = source.name};
   std::string error;
   if (source.name.empty() && !project.unread_clusters.empty()) {
     error = project.unread_clusters.front();
@@ -243,6 +246,7 @@ DraftedCluster add_cluster(const Project& project, Draft& draft) {
     }
   } else {
     if (source.brokers > 0) cluster.brokers = source.brokers;
+    if (source.brokers > 0) cluster.deployment = source.deployment;
     cluster.is_local = has_development_name(source.name) ||
                        (source.deployment == nullptr ? source.brokers > 0
                                                      : source.deployment->file.format ==
@@ -272,6 +276,7 @@ void add_workers(const Project& project, const DraftedCluster& cluster, Draft& d
   DraftTable table{.header = "[connect]", .text_key = "properties"};
   const auto files = project.find(R"(\.properties$)", R"((?m)^offset\.storage\.(topic|file))");
   const auto* deployment = project.running(Role::worker, "KafkaConnect");
+  const bool is_with_brokers = deployment != nullptr && deployment == cluster.deployment;
   if (deployment != nullptr) {
     table.parts = deployment->parts;
     table.variables = deployment->variables;
@@ -291,9 +296,11 @@ void add_workers(const Project& project, const DraftedCluster& cluster, Draft& d
     if (has_development_name(name) || (looks_local && !has_production_name(name)))
       raise_replication(table, cluster, draft);
   }
-  for (const auto* store : {"config", "offset", "status"})
-    cap_replication(table, format("{}.storage.replication.factor", store), "1", cluster.brokers,
-                    draft);
+  for (const auto* store : {"config", "offset", "status"}) {
+    if (!is_with_brokers)
+      cap_replication(table, format("{}.storage.replication.factor", store), "1", cluster.brokers,
+                      draft);
+  }
   if (const auto error = table.parts.empty() ? "no file configures one" : draft.add(table);
       error.empty()) {
     draft.found_workers(deployment != nullptr ? deployment->name : table.parts.front());

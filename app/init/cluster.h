@@ -15,6 +15,8 @@ struct DraftedCluster {
   /// A compose file or a selected development cluster: the project's local scripts, workers and
   /// connectors are meant for it, so their replication factors count.
   bool is_local = false;
+  std::string source{};  // the file that was found, also if it is only for development
+  const Deployment* deployment = nullptr;  // null unless it gives the number of brokers
 
   int safe_replicas() const { return std::min(brokers, 3); }
 };

@@ -40,12 +40,6 @@ std::string definitions_in(const std::string& text, const std::string& table,
   return sql;
 }
 
-std::unique_ptr<database::Engine> empty_engine() {
-  database::EngineCarrier carrier;
-  carrier.now = [] { return WallTime(std::chrono::seconds(1'700'000'000)); };
-  return std::make_unique<database::Engine>(database::EngineSettings{}, std::move(carrier));
-}
-
 class DraftedMySql : public DraftedServer {
  public:
   /// `compose` is the file that has the site's service, or empty.

@@ -215,6 +215,10 @@ bool Draft::repair_text(DraftTable& table) const {
 
 bool Draft::repair(DraftTable& table, const std::string& message, const ProblemCause& cause) const {
   if (table.text_key != "properties" && table.text_key != "json") return false;
+  // A broker would not start with that value. A placeholder may get a valid one in production.
+  if (table.header == "[cluster]" && cause.kind == ProblemCause::Kind::invalid_value &&
+      !has_match(message, R"(found "([^"]*[$<{%]|"))"))
+    return false;
   const auto why = message.substr(0, message.find("; "));
   const auto apply = [&](const std::string& line) {
     if (std::ranges::count(table.parts, line) > 0) return false;
@@ -303,6 +307,11 @@ std::optional<Problem> Draft::try_to_add(const std::vector<DraftTable>& tables) 
                             : std::nullopt;
   if (scenario) scenario->setup->rehearse(scenario->document, problems);
   for (const auto& problem : problems.sorted()) {
+    if (problem.cause.kind == ProblemCause::Kind::fails_in_run) {
+      if (result_.failure.empty()) result_.failure = described(problem);
+      result_.is_cluster_broken = true;
+      continue;
+    }
     // The user builds a program after init.
     if (!scenario || problem.cause.kind != ProblemCause::Kind::missing_mount) return problem;
   }

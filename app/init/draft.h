@@ -108,6 +108,10 @@ class Draft {
   void found_workers(const std::string& source);
   const std::string& workers_source() const { return workers_source_; }
   void list_environment(const std::string& line) { note(result_.environments, line); }
+  /// The first such line is the first finding of `init`.
+  void fails_as_it_is(const std::string& line) {
+    result_.failure.empty() ? void(result_.failure = line) : found(line);
+  }
   void guessed(const std::string& line) { note(result_.guessed, line); }
   void skipped(const std::string& line) { note(result_.skipped, line); }
   /// The same for a part that pages draw in grey, behind the topics that it reads.

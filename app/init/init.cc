@@ -61,6 +61,8 @@ void add_working_clients(const Project& project, const FoundApplication& applica
                          const DraftedCluster& cluster, const ConnectorTopics& topics,
                          Draft without_links, Draft& draft) {
   add_clients(application, cluster, topics, draft);
+  if (!draft.result().failure.empty())
+    return;  // a trial would leave out all that the mistake stops
   // Without a source, its readers get a producer, which can show that a sink does not work either.
   for (int trial = 0; trial < 3; ++trial) {
     const auto refusals = try_draft(draft);
@@ -102,7 +104,7 @@ ScenarioDraft finished_draft(const FoundApplication& application, Draft& draft) 
 
 ScenarioDraft draft_both(const std::string& folder, const Catalog& catalog,
                          const std::string& environment, const StartOptions& start,
-                         bool needs_clients) {
+                         bool needs_clients, std::string* development_file = nullptr) {
   Draft draft(folder, catalog);
   Project project(folder, draft);
   project.command = start.command;
@@ -113,6 +115,7 @@ ScenarioDraft draft_both(const std::string& folder, const Catalog& catalog,
   if (!draft.result().error.empty()) return draft.result();
   const auto cluster = add_cluster(project, draft);
   if (!draft.result().error.empty()) return draft.result();
+  if (development_file != nullptr && cluster.is_assumed) *development_file = cluster.source;
   auto application = find_application(project, draft);
   add_observed_names(folder, application, draft);
   if (!draft.result().error.empty()) return draft.result();
@@ -147,7 +150,17 @@ ScenarioDraft draft_both(const std::string& folder, const Catalog& catalog,
 
 ScenarioDraft draft_scenario(const std::string& folder, const Catalog& catalog,
                              const std::string& environment) {
-  return draft_both(folder, catalog, environment, {}, true);
+  std::string development_file;
+  auto draft = draft_both(folder, catalog, environment, {}, true, &development_file);
+  if (development_file.empty() || !draft.error.empty()) return draft;
+  // The assumed cluster must not hide a mistake in the user's own.
+  auto as_it_is = draft_both(
+      folder, catalog,
+      environment.empty() ? development_file : environment + "," + development_file, {}, true);
+  return as_it_is.error.empty() && !as_it_is.failure.empty() &&
+                 (draft.failure.empty() || as_it_is.is_cluster_broken)
+             ? as_it_is
+             : draft;
 }
 
 ScenarioDraft draft_programs(const std::string& folder, const Catalog& catalog,

@@ -197,6 +197,14 @@ std::string postgres_table_sql(const postgres::CatalogObject& table) {
   return quote_identifier(table.schema) + "." + quote_identifier(table.name);
 }
 
+postgres::CatalogObject postgres_table_named(const std::string& database,
+                                             const std::string& table) {
+  const auto dot = table.find('.');
+  return {.database = database,
+          .schema = dot == std::string::npos ? "public" : table.substr(0, dot),
+          .name = table.substr(dot + 1)};
+}
+
 Result<std::vector<std::string>> postgres_row_changes(postgres::Engine& engine,
                                                       const TableDefinition& table,
                                                       WantedChanges wanted) {

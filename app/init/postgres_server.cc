@@ -36,13 +36,6 @@ std::vector<std::string> statements_starting(const std::string& text, std::strin
   return statements;
 }
 
-postgres::CatalogObject table_named(const std::string& database, const std::string& table) {
-  const auto dot = table.find('.');
-  return {.database = database,
-          .schema = dot == std::string::npos ? "public" : table.substr(0, dot),
-          .name = table.substr(dot + 1)};
-}
-
 class DraftedPostgres : public DraftedServer {
  public:
   DraftedPostgres(const Project& project, Draft& draft, ServerSite site,
@@ -69,11 +62,11 @@ class DraftedPostgres : public DraftedServer {
   bool find_table(const std::string& database, const std::string& table,
                   bool needs_database_name) override {
     create_database(database);
-    const auto wanted = table_named(database, table);
+    const auto wanted = postgres_table_named(database, table);
     // Debezium's include lists ignore case.
     const std::function<bool()> exists = [&] {
       return std::ranges::any_of(tables_of(database), [&](const std::string& each) {
-        const auto found = table_named(database, each);
+        const auto found = postgres_table_named(database, each);
         return table.empty() ||
                (lower_case(found.schema) == lower_case(wanted.schema) &&
                 (wanted.name.empty() || lower_case(found.name) == lower_case(wanted.name)));
@@ -92,11 +85,11 @@ class DraftedPostgres : public DraftedServer {
 
   void invent_table(const std::string& database, const std::string& table,
                     const std::string& columns) override {
-    const auto wanted = table_named(database, table);
+    const auto wanted = postgres_table_named(database, table);
     create_schema(wanted);
     std::vector<std::string> defined;
     for (const auto& each : tables_of(database)) {
-      if (const auto found = table_named(database, each); found.schema == wanted.schema)
+      if (const auto found = postgres_table_named(database, each); found.schema == wanted.schema)
         defined.push_back(found.name);
     }
     if (try_part(database, format("CREATE TABLE {} ({})", postgres_table_sql(wanted), columns))
@@ -123,7 +116,7 @@ class DraftedPostgres : public DraftedServer {
     std::vector<std::string> captured;
     for (const auto& table : tables_of(own.database)) {
       if (!capture.captures(own.database, table)) continue;
-      const auto name = table_named(own.database, table);
+      const auto name = postgres_table_named(own.database, table);
       captured.push_back(postgres_table_sql(name));
       find_manual_step(name,
                        R"(ALTER\s+TABLE\s+(?:ONLY\s+)?(?:\S+\.)?"?NAME"?\s+REPLICA\s+IDENTITY)",
@@ -134,8 +127,9 @@ class DraftedPostgres : public DraftedServer {
       return catalog().find<postgres::PublicationDefinition>(own.database, "", own.publication) !=
              nullptr;
     };
-    find_manual_step(table_named(own.database, own.publication), R"(CREATE\s+PUBLICATION\s+"?NAME)",
-                     "publication " + own.publication, is_published);
+    find_manual_step(postgres_table_named(own.database, own.publication),
+                     R"(CREATE\s+PUBLICATION\s+"?NAME)", "publication " + own.publication,
+                     is_published);
     if (own.publication_mode != "disabled" || is_published()) return;
     try_part(own.database, format("CREATE PUBLICATION {} FOR TABLE {}",
                                   quote_identifier(own.publication), joined(captured)));
@@ -192,7 +186,7 @@ class DraftedPostgres : public DraftedServer {
                                            WantedChanges wanted) override {
     // A rollback does not rewind sequences, so each table starts from a fresh server.
     if (auto fresh = started(table_)) trial_ = std::move(fresh).value();
-    const auto definition = definition_of(table_named(database, table));
+    const auto definition = definition_of(postgres_table_named(database, table));
     if (definition == nullptr) return Error{ErrorCode::not_found, "a later script drops the table"};
     return postgres_row_changes(trial_->engine(), *definition, wanted);
   }

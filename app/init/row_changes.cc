@@ -104,6 +104,12 @@ std::string error_of(database::Engine& engine, const std::string& database,
 
 }  // namespace
 
+std::unique_ptr<database::Engine> empty_engine() {
+  database::EngineCarrier carrier;
+  carrier.now = [] { return WallTime(std::chrono::seconds(1'700'000'000)); };
+  return std::make_unique<database::Engine>(database::EngineSettings{}, std::move(carrier));
+}
+
 Result<std::vector<std::string>> row_changes(database::Engine& engine, const std::string& database,
                                              const std::string& table, WantedChanges wanted) {
   const auto schema = engine.find(database, table)->schema();

@@ -23,6 +23,9 @@ struct WantedChanges {
   OutboxRoute route{};  // PostgreSQL only
 };
 
+/// Returns an engine without databases, whose clock stands still.
+std::unique_ptr<database::Engine> empty_engine();
+
 /// One round of an SQL workload: rows for the parents of the table's foreign keys, then its own.
 /// Each statement has worked on `engine`. Errors: why no row can be inserted.
 Result<std::vector<std::string>> row_changes(database::Engine& engine, const std::string& database,

@@ -92,14 +92,16 @@ std::map<std::string, std::string> try_draft(Draft& draft) {
     } else if (std::ranges::any_of(parts, shapes_records)) {
       refusals[link.title] = "it failed in a trial run, perhaps because of a guess: " + error;
     } else {
-      draft.found(format("{} fails in a trial run without faults: {}", link.title, error));
+      draft.fails_as_it_is(format("{} fails without any fault: {}", link.title, error));
     }
   }
-  if (errors.empty() && report.verdict != report::Verdict::passed)
+  if (errors.empty() && !report.violations.empty()) {
+    draft.fails_as_it_is("a run without faults fails: " +
+                         quoted(report.violations.front().message));
+  } else if (errors.empty() && report.verdict != report::Verdict::passed) {
     draft.found("a trial run without faults does not pass: " +
-                quoted(!report.violations.empty() ? report.violations.front().message
-                       : !report.doubts.empty()   ? report.doubts.front()
-                                                  : report.stop));
+                quoted(report.doubts.empty() ? report.stop : report.doubts.front()));
+  }
   return refusals;
 }
 

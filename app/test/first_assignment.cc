@@ -81,7 +81,9 @@ void attack_first_assignments(AttackLog& log, const Attacks& attacks, const Tria
                                                      : log.remark(result, attempt, fault));
     };
     if (const auto trial = with_early_kill(reference, fetch, input, calm))
-      run(*trial, format("{} is killed before its group's first commit", fetch.program), true);
+      run(*trial,
+          format("{} is killed at its first start, before its group's first commit", fetch.program),
+          true);
     if (is_prepared) {
       add_once(log.result.not_checked,
                format("a late first assignment of {}: it would also hit the preparation",

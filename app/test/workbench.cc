@@ -13,6 +13,7 @@
 #include "harness/run/allow_programs.h"
 #include "harness/run/runner.h"
 #include "harness/scenario/fault_writer.h"
+#include "harness/scenario/without_bans.h"
 #include "reports/judge/judge.h"
 #include "reports/plain_text.h"
 #include "scenarios/user_programs/plan/program_paths.h"
@@ -54,6 +55,8 @@ Workbench::Workbench(const Scenario& scenario, WorkerPool::Options pool)
   for (const auto* key :
        {"workload", "fault", "faults", "expect", "swarm", "healing", "settle", "probes"})
     base_.remove(key);
+  // The effects judge lost data here, because the user may have accepted an outcome.
+  base_ = without_bans(std::move(base_));
 }
 
 std::string Workbench::folder() const {

@@ -78,7 +78,7 @@ def test_shows_data_loss(page: Page, forbid: list[str], tmp_path: pathlib.Path) 
         if forbid:
             page.wait_for("#verdict.red", "Final verdictAn invariant is violated.*acks=1")
         else:
-            page.wait_for("#verdict.amber", "so far.*Data loss: 1 of 2 acknowledged records.*acks=1")
+            page.wait_for("#verdict.red", "so far.*Data loss: 1 of 2 acknowledged records.*acks=1")
             page.save("loss")
             platform.end()
-            page.wait_for("#verdict.amber", "Final verdict.*Data loss")
+            page.wait_for("#verdict.red", "Final verdict.*Data loss")

@@ -87,9 +87,10 @@ class UnderFaults : public ::testing::Test {
 
   std::string disagreement_in(const StoredPlan& plan, std::vector<std::string> defects = {}) {
     Problems problems(plan.name);
+    // The real runs were recorded under those defaults.
     const auto scenario =
         read_scenario(parse_document(plan.scenario, problems).value(), "./plan.toml", catalog_,
-                      {.defects = std::move(defects)}, problems);
+                      {.sets = {"defaults=0.6"}, .defects = std::move(defects)}, problems);
     if (!scenario) return problems.to_text();
     return joined(disagreements(outcome_of(run(*scenario, {.seed = plan.seed})), plan.real), "; ");
   }

@@ -38,9 +38,10 @@ TEST_F(DefaultMix, AnOldRunReplaysByNameDirectoryAndCommand) {
 
   EXPECT_EQ(field("/fingerprint", {"replay", old_name_, "--out", "old"}), old_fingerprint_);
   EXPECT_EQ(field("/fingerprint", {"replay", "old"}), old_fingerprint_);
-  EXPECT_NE(testing::content_of("old/result.json").find("--seed 2 --set " + mix),
+  EXPECT_NE(testing::content_of("old/result.json").find("--seed 2 --set defaults=0.6 --set " + mix),
             std::string::npos);
-  EXPECT_EQ(field("/fingerprint", {"run", "./plain.toml", "--seed", "2", "--set", mix}),
+  EXPECT_EQ(field("/fingerprint",
+                  {"run", "./plain.toml", "--seed", "2", "--set", "defaults=0.6", "--set", mix}),
             old_fingerprint_);
 }
 
@@ -78,7 +79,8 @@ TEST_F(DefaultMix, OldRegressionsKeepTheirRuns) {
   for (const auto& run :
        {"run = '" + old_name_ + "'", std::string("scenario = './plain.toml'\nseed = 2")}) {
     write("regressions.toml", "[[regression]]\nname = 'old'\nguards = 'the mix'\n" + run);
-    EXPECT_EQ(field("/regressions/0/run", {"regressions", "."}), old_name_);
+    EXPECT_EQ(field("/fingerprint", {"replay", field("/regressions/0/run", {"regressions", "."})}),
+              old_fingerprint_);
   }
 }
 

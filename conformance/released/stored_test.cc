@@ -214,6 +214,10 @@ TEST_P(StoredThing, OpensWhole) {
   const auto then = Json::parse(testing::content_of("answers/" + question.answer + ".json"));
 
   auto words = question.words;
+  if (words.front() == "run") {  // a scenario keeps its verdict with the line of the changelog
+    EXPECT_LE(ask(words).code, 2);
+    write(words[1], "defaults = \"0.6\"\n" + testing::content_of(words[1]));
+  }
   words.insert(words.end(), {"--format", "json"});
   const auto answer = ask(words);
 

@@ -21,12 +21,29 @@ UNRELATED_HARM = [
     "--set", ('workload.+={type="consume", group="unrelated", topics=["unrelated"],'
               ' properties="auto.offset.reset=latest"}'),
 ]
+ALLOW_ALL = ["--allow", "loss,divergence,outage"]
 Result = dict[str, Any]
 
 
-def run(scenario: str, arguments: list[str], events: str = "", experiments: bool = False) -> Result:
-    """result.json, with the exit code, and the times of the trace events of one kind."""
-    text = re.sub(r"^include (\S+)$", lambda name: (HERE / "parts" / name[1]).read_text(), scenario, flags=re.MULTILINE)
+def with_parts(scenario: str) -> str:
+    return re.sub(r"^include (\S+)$", lambda name: (HERE / "parts" / name[1]).read_text(), scenario, flags=re.MULTILINE)
+
+
+def cli(folder: Path, *words: str) -> subprocess.CompletedProcess[str]:
+    return subprocess.run([LOGQUAKE, *words], cwd=folder, capture_output=True, text=True, timeout=600, check=False)
+
+
+def run_by_default(scenario: str, *arguments: str) -> Result:
+    return run(scenario, list(arguments), allows=False)
+
+
+def run(scenario: str, arguments: list[str], events: str = "", experiments: bool = False, allows: bool = True) -> Result:
+    """result.json, with the exit code, and the times of the trace events of one kind.
+
+    With `allows`, only a harm without a cause fails the run, so that the exit code tests the causes.
+    """
+    text = with_parts(scenario)
+    arguments = [*arguments, *(ALLOW_ALL if allows else [])]
     # "python3" must be the interpreter that has Debian's client libraries.
     environment = os.environ | {"PATH": os.path.dirname(sys.executable) + os.pathsep + os.environ["PATH"]}
     with tempfile.TemporaryDirectory() as folder:

@@ -5,7 +5,7 @@ import shlex
 import subprocess
 
 import pytest
-from results import HERE, LOGQUAKE, UNRELATED_HARM, lines_of, reasons_of, run
+from results import HERE, LOGQUAKE, UNRELATED_HARM, lines_of, reasons_of, run, run_by_default
 
 
 def read_cases():
@@ -73,6 +73,23 @@ def test_beside_an_unrelated_harm(name):
     assert reasons_of(result_of(name)) <= reasons_of(result)
     if "--defect" not in arguments:  # a checker may end the run before the group starts
         assert ("loss", "auto.offset.reset=latest") in reasons_of(result)
+
+
+@pytest.mark.parametrize("name", [name for name, case in CASES.items() if "exit: 0" in case[2]])
+def test_lost_or_wrong_data_fails_until_the_printed_line_allows_it(name):
+    scenario, arguments, _ = CASES[name]
+    harms = {each["harm"] for each in result_of(name)["harms"]}
+    if not harms:
+        return
+    result = run_by_default(scenario, *arguments)
+    counted = [flow for flow in result["flows"] if flow["kind"] != "leads-to"]
+    if any(flow["lost"] or flow["stale"] for flow in counted):
+        assert result["exit"] == 1
+    elif not harms & {"loss", "divergence", "staleness"} and not any(flow["pending"] for flow in counted):
+        assert result["exit"] == 0, result["headline"]
+    if result["exit"] == 1:
+        lines = [each["allow"] for each in result["violations"]]
+        assert all(lines) and run_by_default(scenario, *arguments, "--allow", ",".join(lines))["exit"] == 0
 
 
 @pytest.mark.parametrize("name", [name for name, case in CASES.items() if "also observed" in case[2]])

@@ -15,6 +15,7 @@ logquake_library(advise
     fixer.cc
     harder_scenarios.cc
     harder_trial.cc
+    new_writes.cc
     matrix.cc
     patch.cc
     patch_check.cc

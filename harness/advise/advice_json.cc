@@ -63,7 +63,7 @@ std::string_view json_schema() {
       "items": {"type": "object", "required": ["guess", "sets", "harm", "seed"]}},
     "not_checked": {"$ref": "#/$defs/texts"},
     "covers": {"type": "object", "required": ["files", "guessed", "left_out"],
-      "description": "lists of texts: the files that the result rests on, what was guessed, and what was left out"},
+      "description": "lists of texts: the files that the result rests on, what was guessed, what was left out, and optionally `notices` on what the user asked for and did not get"},
     "verify": {"type": "string", "description": "the hunt of the fresh seeds with all changes"}
   },
   "$defs": {

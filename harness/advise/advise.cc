@@ -16,6 +16,7 @@
 #include "harness/advise/symptoms.h"
 #include "harness/document/document_secrets.h"
 #include "harness/scenario/covers_table.h"
+#include "harness/scenario/first_start.h"
 #include "harness/scenario/program_tables.h"
 #include "reports/judge/judge.h"
 #include "sim/base/contains.h"
@@ -66,6 +67,7 @@ class Adviser {
           questions_about(scenario_, matrix_experiments_, request_.first_seed, request_.seeds);
       matrix_experiments_.limit_runs(INT64_MAX);
     }
+    name_first_start_harms();
     advice_.seeds = std::ssize(original_);
     advice_.flows = flows_in(original_);
     advice_.matrix_runs = matrix_experiments_.runs();
@@ -81,6 +83,22 @@ class Adviser {
  private:
   static bool is_harm(const Symptom& symptom) {
     return !is_waiting(symptom) && symptom.kind != "unjudged";
+  }
+
+  void name_first_start_harms() {
+    const auto note = [this](const Symptom& symptom, const Sample& sample,
+                             std::vector<std::string>& notes) {
+      const auto runs = runs_with(sample, symptom);
+      const auto is_early = [this](const Observation* seen) {
+        return !seen->faults.empty() &&
+               attacks_first_start(experiments_.configuration({})->document, seen->run.seed);
+      };
+      if (!runs.empty() && std::ranges::all_of(runs, is_early))
+        notes.insert(notes.begin(),
+                     "Only runs whose faults attack the first start showed this harm.");
+    };
+    for (auto& fix : advice_.fixes) note(fix.symptom, original_, fix.notes);
+    for (auto& left : advice_.remaining) note(left.symptom, left_, left.notes);
   }
 
   void report_first_finding(const Observation& seen) {

@@ -118,7 +118,9 @@ class Diagnostician {
     postponed_ = attempts.postponed;
     if (!fix || fix->runs.after > 0 || fix->still_harmed > 0) return;
     accept(fix->changes, fix->holds_when_harder);
-    for (const auto& note : fix->code_changes) action_ += " " + note;
+    for (const auto& note : fix->notes) {
+      if (action_.find(note) == std::string::npos) action_ += " " + note;
+    }
   }
 
   void sweep(const Witness& witness) {
@@ -150,6 +152,9 @@ class Diagnostician {
           "{}{} ends it in this run; `logquake advise` tests that with longer faults and more "
           "load.",
           note.empty() ? "" : note + " ", settings);
+    }
+    for (const auto& change : changes) {
+      if (!change.price.empty()) action_ += " " + change.price;
     }
   }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "harness/advise/new_writes.h"
 #include "harness/advise/sweep.h"
 #include "harness/advise/trigger.h"
 #include "sim/base/contains.h"
@@ -238,6 +239,11 @@ std::optional<Fix> FixSearch::verify() {
     attempts_.reject(changes_of(chosen_), why);
     return std::nullopt;
   }
+  if (const auto& configured = experiments_.configuration(baseline_.sets);
+      configured && !keeps_new_writes_arriving(experiments_, *configured, changes_of(chosen_))) {
+    attempts_.reject(changes_of(chosen_), "new writes to the source no longer arrive");
+    return std::nullopt;
+  }
   // `after` was attacked at its own weak points, which finds new harm but makes an unfair comparison.
   const auto same = experiments_.repeat(sets_with(chosen_), before);
   if (same.empty()) return std::nullopt;
@@ -264,6 +270,9 @@ std::optional<Fix> FixSearch::verify() {
     if (remedy.needs_code_change) fix.code_changes.push_back(remedy.note);
     if (!remedy.limit.empty() && !contains(fix.limits, remedy.limit))
       fix.limits.push_back(remedy.limit);
+  }
+  for (const auto& change : fix.changes) {
+    if (!change.price.empty()) fix.notes.push_back(change.price);
   }
   baseline_ = {sets_with(chosen_), after};
   return fix;

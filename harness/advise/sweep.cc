@@ -3,7 +3,9 @@
 #include <algorithm>
 
 #include "harness/advise/evidence.h"
+#include "harness/advise/new_writes.h"
 #include "harness/advise/symptoms.h"
+#include "harness/scenario/step.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario::advice {
@@ -141,7 +143,7 @@ std::optional<Cure> Sweep::confirmed(const Batch& batch) {
   }
 
   // With linger.ms=30000 no record is under way when the fault comes.
-  if (!witness_.run->faults.empty()) {
+  if (!witness_.run->faults.empty() || has_steps(witness_.scenario.document)) {
     const auto calm = [&](Value document) {
       document.remove("fault");
       const auto scenario = variant_of(witness_.scenario, std::move(document), {});
@@ -154,6 +156,8 @@ std::optional<Cure> Sweep::confirmed(const Batch& batch) {
       return std::nullopt;
   }
   for (const auto& each : batch) cure.changes.push_back(each.change());
+  if (!keeps_new_writes_arriving(experiments_, witness_.scenario, cure.changes))
+    return std::nullopt;
   return experiments_.is_stopped() ? std::nullopt : std::optional(std::move(cure));
 }
 

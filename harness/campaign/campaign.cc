@@ -38,8 +38,7 @@ Json json_of(const CampaignScenario& scenario) {
     out["programs"] = scenario.programs;
     out["optional_probes"] = scenario.optional_probes;
   }
-  if (const auto& [files, guessed, left_out] = scenario.covers; !files.empty())
-    out["covers"] = {{"files", files}, {"guessed", guessed}, {"left_out", left_out}};
+  if (!scenario.covers.files.empty()) out["covers"] = parsed_json<Json>(json_line(scenario.covers));
   if (!scenario.pipeline.parts.empty())
     out["pipeline"] = parsed_json<Json>(json_line(scenario.pipeline));
   if (!scenario.varied.empty()) out["varied"] = scenario.varied;
@@ -63,7 +62,7 @@ CampaignScenario scenario_of(const Json& json) {
     json.at("optional_probes").get_to(scenario.optional_probes);
   }
   if (const auto covers = json.find("covers"); covers != json.end())
-    scenario.covers = {covers->at("files"), covers->at("guessed"), covers->at("left_out")};
+    scenario.covers = from_json_line<report::Covers>(printed_json(*covers));
   if (json.contains("pipeline"))
     scenario.pipeline = from_json_line<report::PipelineView>(printed_json(json.at("pipeline")));
   if (json.contains("varied")) json.at("varied").get_to(scenario.varied);

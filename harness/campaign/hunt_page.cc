@@ -234,10 +234,8 @@ class HuntPage {
     figure("faults injected", grouped(faults));
     figure("injected bugs", joined(campaign.defects));
     for (const auto& each : campaign.sets) {
-      const bool forbids = each.starts_with(forbid_assignment);
-      figure(forbids ? "--forbid" : "--set",
-             report::clipped(report::readable(each.substr(forbids ? forbid_assignment.size() : 0)),
-                             200));
+      const auto [flag, value] = as_flag(each);
+      figure(std::string(flag), report::clipped(report::readable(value), 200));
     }
     return text + "</dl></header>\n";
   }

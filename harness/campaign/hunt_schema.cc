@@ -29,7 +29,7 @@ constexpr std::string_view report_schema = R"json({
       "allowed_by": {"type": "array", "items": {"type": "string"}},
       "runs": {"type": "integer"}, "first_seed": {"type": "integer"}}}},
     "covers": {"type": "object", "required": ["files", "guessed", "left_out"],
-      "description": "lists of texts: the files that the result rests on, what was guessed, and what was left out"},
+      "description": "lists of texts: the files that the result rests on, what was guessed, what was left out, and optionally `notices` on what the user asked for and did not get"},
     "questions": {"type": "array", "description": "guesses whose alternative (sets) has a harm of its own; harm is empty if it was not run",
       "items": {"type": "object", "required": ["guess", "sets", "harm", "seed"]}},
     "causes": {"type": "array", "description": "experiments on one run for each harm whose cause was not traced", "items": {

@@ -16,6 +16,7 @@
 #include "harness/document/document_secrets.h"
 #include "harness/inspect/directory_owner.h"
 #include "harness/run/replay_command.h"
+#include "harness/scenario/first_start.h"
 #include "reports/plain_text.h"
 #include "sim/base/format.h"
 
@@ -97,6 +98,12 @@ int advise_command(const Settings& settings, const Catalog& catalog) {
     auto aimed = advice::variant_of(*scenario, scenario->document, {"faults.mix=aimed"});
     if (!aimed) return bad_input(aimed.error().message);
     scenario = std::move(*aimed);
+  }
+  if (scenario->has_default_first_start) {
+    auto both = advice::variant_of(*scenario, scenario->document,
+                                   {format("{}={}", first_start_key, on_even_seeds)});
+    if (!both) return bad_input(both.error().message);
+    scenario = std::move(*both);
   }
   const auto out = settings.resume.value_or("").empty() ? settings.out : *settings.resume;
   if (settings.resume && (out.empty() || (!settings.out.empty() && settings.out != out)))

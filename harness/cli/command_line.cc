@@ -185,6 +185,8 @@ int parse_and_run(int argc, char** argv, const Catalog& catalog, std::string_vie
   split_lines(settings.defects);
   for (const auto& name : settings.forbidden)
     settings.sets.push_back(std::string(forbid_assignment) + name);
+  for (const auto& name : settings.allowed)
+    settings.sets.push_back(std::string(allow_assignment) + name);
   for (const auto& command : commands) {
     if (!app.got_subcommand(std::string(command.name))) continue;
     settings.command = command.name;

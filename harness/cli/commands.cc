@@ -51,6 +51,14 @@ report::PageSize page_size_of(const Settings& settings) {
   return settings.page == "small" ? report::PageSize::small : report::PageSize::whole;
 }
 
+void refuse_unhonoured_keys(std::optional<Scenario>& scenario, Problems& problems) {
+  for (const auto& each : problems.notices()) {
+    if (each.cause.kind != ProblemCause::Kind::needs_real_runtime) continue;
+    problems.add_in(each.file, each.place, each.message);
+    scenario.reset();
+  }
+}
+
 std::optional<Scenario> load(const Settings& settings, const Catalog& catalog) {
   const auto learn =
       settings.command == "run" || settings.command == "hunt" ? catalog.service_tester() : nullptr;
@@ -64,6 +72,10 @@ std::optional<Scenario> load(const Settings& settings, const Catalog& catalog) {
                                 problems);
   if (scenario) notice_swarm_overrides(*scenario, settings.sets, problems);
   auto notices = problems.notices();
+  if (scenario && (settings.command == "run" || settings.command == "hunt")) {
+    refuse_unhonoured_keys(scenario, problems);
+    if (!scenario) notices.clear();
+  }
   // They would push the result off the screen.
   if (scenario && (settings.command == "advise" || settings.command == "hunt") && !settings.full &&
       notices.size() > 1) {

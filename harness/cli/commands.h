@@ -56,6 +56,8 @@ int harness_trouble(std::string_view why);
 
 /// The scenario that the settings name, overrides applied; otherwise prints every problem.
 std::optional<Scenario> load(const Settings& settings, const Catalog& catalog);
+/// Turns a key that only a real runtime honours into a problem, because a verdict would ignore it.
+void refuse_unhonoured_keys(std::optional<Scenario>& scenario, Problems& problems);
 
 /// The strategy asked for, or nothing; false after printing what is wrong with it.
 bool read_strategy(const Settings& settings, std::optional<sim::Strategy>& strategy);

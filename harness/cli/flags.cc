@@ -267,10 +267,14 @@ constexpr auto flag_table = std::to_array<Flag>({
                                   &Settings::defects}),
     offering(Completes::bars,
              {"forbid", "NAME,...",
-              "fail on these anomalies even if the configuration or the faults allow them: loss, "
-              "duplicates, another class from `list bars`, or a rule; `gaps` fails a run with "
-              "guessed, left-out or unchecked parts",
+              "fail on these anomalies, besides lost or wrong data: duplicates, outage, another "
+              "class from `list bars`, or a rule; `gaps` fails a run with guessed, left-out or "
+              "unchecked parts",
               &Settings::forbidden, nullptr, nullptr, ','}),
+    {"allow", "CAUSE[:SCOPE],...",
+     "accept lost or wrong data with this cause, as in kafka.acks-1:topic=metrics; a failing "
+     "result prints the value, and loss, divergence or outage accept every known cause",
+     &Settings::allowed, nullptr, nullptr, ','},
     {"check-determinism", "", "run twice and show where the runs diverge",
      &Settings::check_determinism},
     {"trace", "", "write all trace events and all simulator events to trace.jsonl",

@@ -95,7 +95,7 @@ std::vector<CommandExample> first_examples() {
 std::vector<HelpTerm> exit_code_terms() {
   return {
       {"0",
-       "passed; anomalies that the configuration allows fail a run only if they are forbidden"},
+       "passed: no invariant was violated, and no data was lost or wrong unless you allow that"},
       {"1", "a violated invariant, a dead link, a crashed run, or a required probe never reached"},
       {"2", "unknown: there is no verdict, for example after an interruption"},
       {"3", "nondeterministic: two runs with the same seed diverged"},

@@ -24,6 +24,7 @@
 #include "harness/run/runner.h"
 #include "harness/scenario/default_mix.h"
 #include "harness/scenario/program_tables.h"
+#include "harness/scenario/stored_defaults.h"
 #include "harness/shrink/document_path.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
@@ -193,7 +194,7 @@ class HuntArguments {
       auto scenario = has_stored_sets ? load_with_stored_sets(name, asked) : load(one, catalog_);
       if (!scenario) return false;
       for (const auto& earlier : asked.campaign.scenarios)
-        use_recorded_mix(*scenario, earlier.content_hash);
+        use_recorded_defaults(*scenario, earlier.content_hash);
       asked.scenarios.push_back(std::move(*scenario));
     }
     return true;
@@ -208,6 +209,7 @@ class HuntArguments {
         Problems problems("logquake");
         auto scenario = load_configuration(name, catalog_, {settings_.sets, asked.campaign.defects},
                                            values, problems);
+        refuse_unhonoured_keys(scenario, problems);
         if (!scenario) {
           print_error(problems.to_text());
           std::ranges::transform(values, values.begin(), report::without_secrets);
@@ -250,7 +252,7 @@ class HuntArguments {
                                {.sets = sets, .defects = campaign.defects}, problems);
     }
     for (const auto& earlier : campaign.scenarios) {
-      if (scenario) use_recorded_mix(*scenario, earlier.content_hash);
+      if (scenario) use_recorded_defaults(*scenario, earlier.content_hash);
     }
     if (scenario && campaign.find(report::hex(scenario->content_hash()))) {
       scenario->sets = campaign.sets;

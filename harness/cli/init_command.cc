@@ -112,6 +112,9 @@ int init_command(const Settings& settings, const Catalog& catalog) {
   if (!write_new_file(path, draft.toml))
     return harness_trouble(format("{}: cannot be written: {}", path, std::strerror(errno)));
   Summary summary;
+  if (!draft.failure.empty())
+    summary.add(format("First finding, with your files as they are: {}\n",
+                       report::readable(draft.failure)));
   summary.add_list("Environments (choose with --environment NAME)", draft.environments);
   summary.add_list("Found", draft.found);
   summary.add_list("Guessed (check each, then delete it from [covers]: every result repeats it)",

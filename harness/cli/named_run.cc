@@ -21,7 +21,7 @@
 #include "harness/run/replay_command.h"
 #include "harness/run/runner.h"
 #include "harness/run/seed_choices.h"
-#include "harness/scenario/default_mix.h"
+#include "harness/scenario/stored_defaults.h"
 #include "reports/machine/json_report.h"
 #include "sim/base/format.h"
 #include "sim/base/json_text.h"
@@ -228,14 +228,15 @@ std::optional<NamedRun> find_named_run(std::string_view command, const std::stri
     Problems problems("logquake");
     Overrides overrides{.sets = name->sets, .defects = name->defects, .is_recorded = true};
     scenario = load_scenario(name->scenario, catalog, overrides, problems);
-    if (scenario) use_recorded_mix(*scenario, report::hex(name->content_hash));
+    if (scenario) use_recorded_defaults(*scenario, report::hex(name->content_hash));
     if (!scenario || scenario->content_hash() != name->content_hash) {
       auto earlier = earlier_scenario_of(name->scenario, catalog, overrides);
+      if (earlier) use_recorded_defaults(*earlier, report::hex(name->content_hash));
       if (earlier && earlier->content_hash() == name->content_hash) scenario = std::move(earlier);
       overrides.is_verbatim = true;
       Problems ignored("logquake");
       auto verbatim = load_scenario(name->scenario, catalog, overrides, ignored);
-      if (verbatim) use_recorded_mix(*verbatim, report::hex(name->content_hash));
+      if (verbatim) use_recorded_defaults(*verbatim, report::hex(name->content_hash));
       if (verbatim && verbatim->content_hash() == name->content_hash)
         scenario = std::move(verbatim);
     }

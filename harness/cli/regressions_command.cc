@@ -10,6 +10,8 @@
 #include "harness/run/regression.h"
 #include "harness/run/runner.h"
 #include "harness/scenario/default_mix.h"
+#include "harness/scenario/first_start.h"
+#include "harness/scenario/stored_defaults.h"
 #include "reports/machine/json_report.h"
 #include "reports/plain_text.h"
 #include "sim/base/check.h"
@@ -59,7 +61,7 @@ std::optional<std::vector<Kept>> load_all(const std::string& folder, const Catal
       continue;
     }
     if (regression.content_hash) {
-      use_recorded_mix(*scenario, report::hex(*regression.content_hash));
+      use_recorded_defaults(*scenario, report::hex(*regression.content_hash));
     } else if (scenario->has_default_mix) {
       // A seed alone does not tell which default it was found with.
       use_former_default_mix(*scenario);
@@ -67,6 +69,14 @@ std::optional<std::vector<Kept>> load_all(const std::string& folder, const Catal
           format("logquake: notice: regression \"{}\" names no fault mix, so it uses {}; for the "
                  "faults of `logquake run`, add \"faults.mix=aimed\" to its sets\n",
                  regression.name, former_mix_assignment(*scenario)));
+    }
+    if (!regression.content_hash && scenario->has_default_first_start) {
+      scenario->document.set(std::string(first_start_key), Value::of_boolean(true));
+      scenario->sets.push_back(format("{}=true", first_start_key));
+      print_error(format(
+          "logquake: notice: regression \"{}\" names only a seed, so its faults do not wait for a "
+          "settled platform; for the run of `logquake run`, add \"{}=false\" to its sets\n",
+          regression.name, first_start_key));
     }
     const auto strategy = regression.strategy.value_or(strategy_for(*scenario, regression.seed));
     all.push_back({regression, std::move(*scenario), strategy, std::nullopt});

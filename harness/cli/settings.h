@@ -21,6 +21,7 @@ struct Settings {
   std::vector<std::string> sets;
   std::vector<std::string> defects;
   std::vector<std::string> forbidden;  // also in `sets`
+  std::vector<std::string> allowed;    // also in `sets`
   std::string seed;
   std::string seeds;
   std::string strategy;

@@ -57,7 +57,8 @@ bool fails_run(const Symptom& harm, const Scenario& scenario) {
   const auto forbids = [&](Harm each) { return scenario.bans.forbid(each, harm.scopes); };
   // Flows count stale rows as divergence, and a copy that lacks rows has diverged.
   const bool is_copy = harm.stage == "copy" || harm.stage == "replicate";
-  return forbids(*kind) || (kind == Harm::divergence && forbids(Harm::staleness)) ||
+  return scenario.bans.fails_by_default(*kind, harm.entry, harm.scopes) || forbids(*kind) ||
+         (kind == Harm::divergence && forbids(Harm::staleness)) ||
          (kind == Harm::loss && is_copy && forbids(Harm::divergence));
 }
 
@@ -65,7 +66,9 @@ bool fails_run(const Symptom& harm, const Scenario& scenario) {
 Question question_of(const Scenario& scenario, const report::RunReport& model,
                      const Request& request, std::vector<Symptom> harms) {
   if (request.only) return {request.only};
-  const bool has_bans = !scenario.forbidden.empty() || !scenario.bans.harms.empty();
+  const bool has_bans =
+      !scenario.forbidden.empty() || !scenario.bans.harms.empty() ||
+      std::ranges::any_of(harms, [&](const Symptom& each) { return fails_run(each, scenario); });
   if (model.violations.empty() &&
       (!has_bans || run(scenario, {.seed = request.seed}).report.violations.empty()))
     return {};

@@ -19,7 +19,10 @@ void tell_settings(const SettingsReport& report, const PlacedText& text, const s
       text.add_notice(problems, problem.place.offset, said(to_string(problem)),
                       ignored({problem.key}));
     } else {
-      text.add_problem(problems, problem.place.offset, said(to_string(problem)));
+      text.add_problem(problems, problem.place.offset, said(to_string(problem)),
+                       problem.kind == Kind::unfit
+                           ? ProblemCause{ProblemCause::Kind::invalid_value, problem.key}
+                           : ProblemCause{});
     }
   }
   SettingsReport idle;
@@ -32,8 +35,10 @@ void tell_settings(const SettingsReport& report, const PlacedText& text, const s
       text.add_notice(problems, notice.place.offset, said(to_string(notice)));
     }
   }
+  auto cause = ignored(idle_keys);
+  cause.is_informative = true;
   for (const auto& line : told_once(idle))
-    text.add_notice(problems, idle.notices.front().place.offset, said(line), ignored(idle_keys));
+    text.add_notice(problems, idle.notices.front().place.offset, said(line), cause);
 }
 
 }  // namespace logquake::scenario

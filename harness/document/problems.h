@@ -30,11 +30,16 @@ struct ProblemCause {
     needs_database_model,  // `subject` is the part that does not work with a real database
     cannot_launch,         // `subject` is the program, and `detail` the reason
     missing_package,       // a server that the system's package manager has is not installed
+    needs_real_runtime,    // a notice: the models cannot honour the key
+    fails_in_run,          // the scenario runs, and shows a mistake in the user's settings
+    invalid_value,         // the real system refuses the value of the setting `subject` too
   };
   Kind kind = Kind::other;
   std::string subject{};
   std::string detail{};
   std::vector<std::string> settings{};
+  /// The notice reports nothing that the user asked for and does not get, so results omit it.
+  bool is_informative = false;
 };
 
 struct Problem {
@@ -59,10 +64,14 @@ class Problems {
   void add_in(const std::string& file, Place place, const std::string& message,
               ProblemCause cause = {});
   /// Something that a person should know and that does not fail the file: a setting without effect
-  /// here, a default with consequences. The same words are kept once.
+  /// here, a default with consequences. The same words are kept once. Results repeat it.
   void notice(Place place, const std::string& message);
   void notice_in(const std::string& file, Place place, const std::string& message,
                  ProblemCause cause = {});
+  /// A notice that results omit.
+  void inform(Place place, const std::string& message) {
+    notice_in(file_, place, message, {.is_informative = true});
+  }
   /// In the order of their places.
   std::vector<Problem> notices() const;
   /// A part of the user's configuration that runs ignore, although it could change their result.

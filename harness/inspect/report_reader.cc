@@ -102,6 +102,7 @@ void read_lists(const Json& json, report::RunReport& report) {
                                  violation.at("message"), instant(violation.at("at_ns")),
                                  ids(violation.at("facts")),
                                  violation.value("detail", std::string())});
+    if (violation.contains("allow")) report.violations.back().allow = violation.at("allow");
     if (violation.contains("forbidden"))
       report.violations.back().forbidden = read_anomaly(violation.at("forbidden"));
   }
@@ -132,7 +133,9 @@ void read_lists(const Json& json, report::RunReport& report) {
   for (const auto& program : json.value("programs", Json::array()))
     report.programs.push_back(from_json_line<report::SeenProgram>(printed_json(program)));
   if (const auto covers = json.find("covers"); covers != json.end())
-    report.covers = {covers->at("files"), covers->at("guessed"), covers->at("left_out")};
+    report.covers = {covers->at("files"), covers->at("guessed"), covers->at("left_out"),
+                     covers->value("notices", std::vector<std::string>())};
+  report.attacks_first_start = json.value("first_start", false);
   report.refusals = json.value("refusals", report.refusals);
   if (const auto change = json.find("changed_from"); change != json.end()) {
     report::Recording then{.has_other_scenario = change->value("other_scenario", false)};

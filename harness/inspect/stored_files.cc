@@ -12,6 +12,7 @@
 #include "harness/document/document_secrets.h"
 #include "harness/document/text_files.h"
 #include "harness/document/toml_bounds.h"
+#include "harness/scenario/stored_defaults.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -117,6 +118,7 @@ std::optional<Value> read_stored_document(const std::string& directory, const st
   }
   texts.read(*document, "");
   if (!problems.empty()) return std::nullopt;
+  name_defaults(*document, former_defaults);
   return document;
 }
 

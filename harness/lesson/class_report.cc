@@ -10,6 +10,7 @@
 #include "harness/lesson/lesson_text.h"
 #include "harness/lesson/repair.h"
 #include "harness/run/run_name.h"
+#include "harness/scenario/stored_defaults.h"
 #include "reports/plain_text.h"
 #include "sim/base/display_width.h"
 #include "sim/base/format.h"
@@ -62,6 +63,7 @@ class Solutions {
     if (!mended) return problems.sorted().front().message;
     const auto repair = repair_of(start->document, mended->document, lesson->lesson.may_change);
     if (!repair.foreign.empty()) return format("it changes {}", repair.foreign.front().what);
+    use_recorded_defaults(*mended, report::hex(name->content_hash));
     scenarios_.push_back(std::move(*mended));
     for (std::uint64_t more = 0; more < seeds_; ++more) {
       runs_.push_back({&scenarios_.back(), lesson->lesson.seed + more});

@@ -40,7 +40,8 @@ PlayedRun::PlayedRun(SharedRun run, const Catalog& catalog, std::optional<Instan
                              simulation_ = &simulation;
                              feed_.emplace(simulation, secrets_of(scenario_.document),
                                            most_facts_of_a_frame);
-                           }}),
+                           },
+                       .settles = false}),
       own_steps_(step_texts(run_.document()).size()),
       began_(simulation_->now() - run_.now()) {
   const auto end = until ? *until - began_ : longest_played_run;

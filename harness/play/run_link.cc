@@ -3,12 +3,15 @@
 #include <zlib.h>
 
 #include <algorithm>
+#include <cctype>
 #include <stdexcept>
 
 #include "harness/document/document.h"
 #include "harness/document/document_secrets.h"
 #include "harness/document/text_files.h"
+#include "harness/scenario/covers_table.h"
 #include "harness/scenario/step.h"
+#include "harness/scenario/stored_defaults.h"
 #include "harness/steps/json_request.h"
 #include "harness/steps/stepped_run.h"
 #include "reports/html/deflate.h"
@@ -22,10 +25,31 @@ constexpr std::string_view link_mark = "#run=";
 
 Error bad_link(std::string why) { return {ErrorCode::invalid_argument, std::move(why)}; }
 
-std::optional<Bytes> from_url_base64(std::string text) {
-  std::ranges::replace(text, '-', '+');
-  std::ranges::replace(text, '_', '/');
-  text.resize((text.size() + 3) / 4 * 4, '=');
+/// Returns the text after the mark, or nothing. Some chats escape the `#`.
+std::optional<std::string_view> after_link_mark(std::string_view link) {
+  for (const std::string_view mark : {link_mark, std::string_view("%23run=")}) {
+    if (const auto at = link.find(mark); at != link.npos) return link.substr(at + mark.size());
+  }
+  return std::nullopt;
+}
+
+/// Skips line breaks, and stops at punctuation. zlib ignores what follows the end of its stream.
+std::optional<Bytes> from_url_base64(std::string_view pasted) {
+  std::string text;
+  for (std::size_t at = 0; at < pasted.size(); ++at) {
+    const char each = pasted[at];
+    if (const auto escape = pasted.substr(at, 3);
+        escape == "%20" || escape == "%0A" || escape == "%0D") {
+      at += 2;
+    } else if (each == '-' || each == '_') {
+      text += each == '-' ? '+' : '/';
+    } else if (std::isalnum(static_cast<unsigned char>(each)) != 0 || each == '+' || each == '/') {
+      text += each;
+    } else if (std::isspace(static_cast<unsigned char>(each)) == 0) {
+      break;
+    }
+  }
+  text.resize((text.size() + 3) / 4 * 4, 'A');
   return from_base64(text);
 }
 
@@ -62,15 +86,17 @@ Result<Scenario> scenario_in_memory(Value document, const Catalog& catalog) {
   Problems problems("scenario.toml");
   auto scenario = read_scenario(std::move(document), "scenario.toml", catalog, {}, problems);
   if (!scenario) return bad_link(problems.to_text());
+  record_notices(*scenario, problems);
   return std::move(*scenario);
 }
 
 }  // namespace
 
-bool is_run_link(std::string_view text) { return text.find(link_mark) != std::string_view::npos; }
+bool is_run_link(std::string_view text) { return after_link_mark(text).has_value(); }
 
 Result<std::string> run_link(const SharedRun& run) {
   const auto json = printed_json(OrderedJson{{"version", run.version},
+                                             {"defaults", current_defaults},
                                              {"toml", run.toml},
                                              {"set", run.sets},
                                              {"seed", run.seed},
@@ -87,16 +113,18 @@ Result<std::string> run_link(const SharedRun& run) {
 
 Result<SharedRun> parse_run_link(std::string_view link) {
   if (!is_run_link(link)) return bad_link(format("expected a link with \"{}\"", link_mark));
-  link.remove_prefix(link.find(link_mark) + link_mark.size());
+  link = *after_link_mark(link);
   if (link.size() > longest_link)
     return bad_link(format("the link is longer than {} KB", longest_link >> 10));
-  const auto packed = from_url_base64(std::string(link));
+  const auto packed = from_url_base64(link);
   const auto json = inflated_link(packed.value_or(Bytes()));
   if (!json) return json.error();
   try {
     const JsonRequest fields(*json);
     SharedRun run{fields.text("version"), fields.text("toml"), fields.texts("set"),
                   fields.number("seed", 1), fields.texts("steps")};
+    if (!fields.has("defaults"))
+      run.toml.insert(0, format("{} = \"{}\"\n", defaults_key, former_defaults));
     if (run.steps.size() > most_link_steps)
       return bad_link(format("the link has more than {} steps", most_link_steps));
     return run;
@@ -130,7 +158,7 @@ Result<Scenario> untrusted_scenario(const std::string& toml, const std::vector<s
 Result<Scenario> scenario_of(const SharedRun& run, const Catalog& catalog) {
   const auto scenario = untrusted_scenario(run.toml, run.sets, catalog);
   if (!scenario) return scenario.error();
-  auto document = stepped_document_of(*scenario, run.seed);
+  auto document = stepped_document_of(*scenario, {.seed = run.seed, .settles = false});
   if (!document) return document.error();
   auto& steps = document->find(steps_key)->elements();
   for (const auto& step : run.steps) steps.push_back(Value::of_text(step));

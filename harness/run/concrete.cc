@@ -5,6 +5,7 @@
 
 #include "harness/run/runner.h"
 #include "harness/scenario/fault_reader.h"
+#include "harness/scenario/first_start.h"
 #include "harness/scenario/healing.h"
 #include "sim/base/format.h"
 
@@ -86,6 +87,9 @@ Result<Scenario> concrete(const Scenario& scenario, const Catalog& catalog, std:
   auto document = scenario.document;
   document.set("name", Value::of_text(scenario.name));
   document.set("strategy", Value::of_text(sim::to_string(strategy)));
+  if (document.find(first_start_key) != nullptr)
+    document.set(std::string(first_start_key),
+                 Value::of_boolean(attacks_first_start(document, seed)));
   remove_random_faults(document);
   draw_healing(document, scenario.healing, seed);
   set_plan(document, settled_plan(scenario, seed));

@@ -63,9 +63,10 @@ std::vector<Pending> explain_dead_ends(std::vector<Pending> pending,
     if (each.is_only_late) {
       findings.doubt(report::DoubtKind::not_checked, format("{}: {}", each.pending, each.why));
     } else if (each.excuse != nullptr) {
-      findings.breach(
-          {waiting.clause, harm_of_waiting(waiting, *each.excuse), waiting.line, each.scopes},
-          {each.excuse, each.why});
+      Breach breach{waiting.clause, harm_of_waiting(waiting, *each.excuse), waiting.line,
+                    each.scopes};
+      breach.is_indirect = breach.harm == report::Harm::divergence;  // a replica that stays behind
+      findings.breach(std::move(breach), {each.excuse, each.why});
     } else {
       findings.anomaly(each.clause, format("{}: {}", each.pending, each.why));
     }

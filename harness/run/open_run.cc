@@ -12,6 +12,7 @@
 #include "harness/run/run_options.h"
 #include "harness/run/stage.h"
 #include "harness/scenario/fault_sequence.h"
+#include "harness/scenario/first_start.h"
 #include "harness/scenario/program_tables.h"
 #include "sim/base/format.h"
 
@@ -27,6 +28,7 @@ class OneRun {
     guarded([this] {
       run_.build_world();
       if (!await_ready()) return;
+      if (settles_first(scenario_.document, run_.request().seed) && !await_warm_up()) return;
       run_.begin_load();
       if (scenario_.journal || has_steps(scenario_.document)) open_stage();
       goes_on_ = true;
@@ -65,6 +67,8 @@ class OneRun {
     stage_.reset();
     result.report.pending = ending_.pending_work();
     run_.complete(result, ending_.end());
+    result.report.attacks_first_start =
+        !result.struck.empty() && attacks_first_start(scenario_.document, run_.request().seed);
   }
 
  private:
@@ -95,6 +99,23 @@ class OneRun {
     if (world.is_ready()) return true;
     if (!run_.is_deadlocked()) ending_.note_not_ready(limit);
     return false;
+  }
+
+  /// False if the run has ended by itself. A platform that does not settle gets its workload all the
+  /// same, because the links and flows then show why.
+  bool await_warm_up() {
+    constexpr int most_waits = 20;  // chosen: as after healing
+    std::vector<Pending> missing;
+    std::string earlier;
+    const auto has_settled = [&] { return (missing = run_.world().warm_up()).empty(); };
+    for (int waits = 0; waits < most_waits; ++waits) {
+      if (!run_.run_until(has_settled, std::max<Duration>(scenario_.settle, 60s))) return false;
+      if (missing.empty()) return true;
+      // The line has the numbers of a large snapshot, and changes while that advances.
+      if (std::exchange(earlier, missing.front().line) == missing.front().line) break;
+    }
+    ending_.note_unsettled(missing.front());
+    return true;
   }
 
   /// False if the run has ended by itself.

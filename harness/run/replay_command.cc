@@ -6,6 +6,8 @@
 #include "harness/run/seed_choices.h"
 #include "harness/scenario/default_mix.h"
 #include "harness/scenario/program_tables.h"
+#include "harness/scenario/stored_defaults.h"
+#include "sim/base/contains.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -55,11 +57,12 @@ std::string command_for(const Scenario& scenario, std::uint64_t seed,
   for (const auto& defect : scenario.overridden_defects)
     command += format(" --defect {}", shell_quoted(defect));
   for (const auto& assignment : scenario.sets) {
-    command +=
-        assignment.starts_with(forbid_assignment)
-            ? format(" --forbid {}", shell_quoted(assignment.substr(forbid_assignment.size())))
-            : format(" --set {}", one_line_word(assignment));
+    const auto [flag, value] = as_flag(assignment);
+    command += format(" {} {}", flag, one_line_word(std::string(value)));
   }
+  const auto former = format("{}={}", defaults_key, former_defaults);
+  if (has_former_defaults(scenario.document) && !contains(scenario.sets, former))
+    command += " --set " + former;
   if (const auto mix = former_mix_assignment(scenario); !mix.empty()) command += " --set " + mix;
   return command;
 }

@@ -33,6 +33,7 @@ void hide_secrets(report::RunReport& report, const report::Secrets& secrets) {
   };
   for (auto& violation : report.violations) {
     hide(violation.message, violation.detail);
+    if (violation.allow) hide(*violation.allow);
     if (violation.forbidden) hide_in(*violation.forbidden);
   }
   for (auto& anomaly : report.anomalies) hide_in(anomaly);

@@ -12,6 +12,7 @@
 #include "harness/scenario/program_tables.h"
 #include "harness/scenario/run_facts.h"
 #include "harness/scenario/step.h"
+#include "harness/scenario/stepped_kit.h"
 #include "sim/base/format.h"
 #include "sim/injector.h"
 
@@ -24,6 +25,8 @@ void RunEnding::note_not_ready(Duration limit) {
                     pending().empty() ? "no component reports what it is waiting for"
                                       : pending_line(pending().front())));
 }
+
+void RunEnding::note_unsettled(const Pending& missing) { unsettled_ = pending_line(missing); }
 
 void RunEnding::heal_and_check() {
   auto& simulation = run_.simulation();
@@ -57,6 +60,7 @@ void RunEnding::measure(RunResult& result) {
 }
 
 report::RunEnd RunEnding::end() const {
+  const auto* clients = has_settled_ ? dynamic_cast<const SteppedWorld*>(&run_.world()) : nullptr;
   using Phase = report::RunEnd::Phase;
   const auto& scenario = run_.scenario();
   const auto& stop = run_.stop();
@@ -68,7 +72,10 @@ report::RunEnd RunEnding::end() const {
       .healed = run_.healing_began().value_or(Instant()),
       .has_drawn_faults = std::ranges::any_of(run_.simulation().injector().struck(), is_drawn),
       .has_gone_nodes = !gone_.empty(),
-      .has_failed_program = has_failed_program()};
+      .has_failed_program = has_failed_program(),
+      .unsettled = unsettled_,
+      .has_unused_writer = clients != nullptr && clients->has_unused_writer(),
+      .has_failed_step = !stage_.steps_without_effect.empty()};
   if (stop.is_crash()) end.crash = format("{}: {}", name_of(stop.reason), stop.message);
   if (stop.reason == sim::Stop::Reason::max_events)
     end.limit =

@@ -24,6 +24,8 @@ class RunEnding {
   /// Ends a run whose platform did not start within `limit`. That is a doubt, and no violation,
   /// because no fault or workload has begun.
   void note_not_ready(Duration limit);
+  /// Notes that the workload starts although the platform has not settled.
+  void note_unsettled(const Pending& missing);
   /// Only for a run whose workload ended without a violation or crash.
   void heal_and_check();
   /// For every run: names known hazards, measures the data flows and checks availability.
@@ -50,6 +52,7 @@ class RunEnding {
   CheckedRun& run_;
   const StageUse& stage_;
   Convergence convergence_;
+  std::string unsettled_;
   std::set<std::string> gone_;  // machines that never come back
   bool has_settled_ = false;    // the time to converge is over
 };

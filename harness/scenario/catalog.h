@@ -12,6 +12,7 @@
 
 namespace logquake::scenario {
 
+struct Scenario;
 struct Settings;
 
 /// A scenario file that can be named without its folder.
@@ -46,6 +47,8 @@ struct ScenarioDraft {
     std::vector<std::string> build_commands{};  // for a shell in the project's folder
   };
   Programs programs{};
+  std::string failure{};           // of the user's files as they are, in a run without faults
+  bool is_cluster_broken = false;  // `failure` is that an internal topic cannot be created
 };
 
 ///     Catalog catalog;
@@ -69,6 +72,10 @@ class Catalog {
                                                const std::string& environment);
   void set_environment_drafter(EnvironmentDrafter drafter) { environment_drafter_ = drafter; }
   EnvironmentDrafter environment_drafter() const { return environment_drafter_; }
+  /// Returns workloads that write to each table which a connector reads. Internal.
+  using WriteDrafter = std::vector<Value> (*)(const Scenario& scenario);
+  void set_write_drafter(WriteDrafter drafter) { write_drafter_ = drafter; }
+  WriteDrafter write_drafter() const { return write_drafter_; }
   /// Enables `test`, which needs to know the models. Returns the exit code. Internal.
   using ServiceTester = int (*)(const Settings& settings, const Catalog& catalog);
   void set_service_tester(ServiceTester tester) { service_tester_ = tester; }
@@ -96,6 +103,7 @@ class Catalog {
   std::string program_ = "logquake";
   Drafter drafter_ = nullptr;
   EnvironmentDrafter environment_drafter_ = nullptr;
+  WriteDrafter write_drafter_ = nullptr;
   ServiceTester service_tester_ = nullptr;
 };
 

@@ -59,7 +59,8 @@ void Findings::breach(Breach breach, const Grant& grant) {
       .unit = std::move(breach.unit),
       .item = std::move(breach.item),
       .entry = std::string(grant.cause.empty() ? grant.excuse->name : grant.cause),
-      .why = grant.why.empty() ? std::string(grant.excuse->when) : grant.why};
+      .why = grant.why.empty() ? std::string(grant.excuse->when) : grant.why,
+      .is_indirect = breach.is_indirect};
   is_forbidden ? forbid_anomaly(std::move(anomaly)) : add_anomaly(std::move(anomaly));
 }
 

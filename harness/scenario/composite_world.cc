@@ -40,6 +40,12 @@ std::string CompositeWorld::preparing() const {
   return late == parts_.end() ? "" : (*late)->preparing();
 }
 
+std::vector<Pending> CompositeWorld::warm_up() {
+  std::vector<Pending> all;
+  for (auto* part : parts_) std::ranges::move(part->warm_up(), std::back_inserter(all));
+  return all;
+}
+
 void CompositeWorld::start_load() {
   for (auto* part : parts_) part->start_load();
 }

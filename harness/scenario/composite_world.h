@@ -17,6 +17,7 @@ class CompositeWorld : public World {
  public:
   bool is_ready() const override;
   std::string preparing() const override;
+  std::vector<Pending> warm_up() override;
   void start_load() override;
   bool load_done() const override;
   void stop_load() override;

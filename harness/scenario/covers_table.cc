@@ -107,7 +107,7 @@ void add_skipped(const Value& entry, report::PipelineView& pipeline) {
 void check_covers(TableReader& root) {
   auto table = root.table(covers_key);
   if (!table) return;
-  for (const auto* key : {"files", "confirmed"}) static_cast<void>(table->texts(key));
+  for (const auto* key : {"files", "confirmed", "notices"}) static_cast<void>(table->texts(key));
   for (const auto* key : {"guessed", "left_out"}) {
     static_cast<void>(table->value(key));
     for (const auto& entry : covers_entries(root.table_value(), key)) {
@@ -139,11 +139,25 @@ void record_left_out(Scenario& scenario, const Problems& problems) {
   add_covers_texts(scenario.document, "left_out", problems.left_out());
 }
 
+void record_notices(Scenario& scenario, const Problems& problems) {
+  auto known = covers_texts(scenario.document, "left_out");
+  std::ranges::move(covers_texts(scenario.document, "guessed"), std::back_inserter(known));
+  std::vector<std::string> texts;
+  for (const auto& each : problems.notices()) {
+    const auto repeats = [&each](const std::string& gap) { return gap.ends_with(each.message); };
+    if (!each.cause.is_informative && std::ranges::none_of(known, repeats))
+      texts.push_back(each.message);
+  }
+  // A saved copy has those of its original, which the user may have corrected since.
+  if (auto* table = scenario.document.find(covers_key)) table->remove("notices");
+  add_covers_texts(scenario.document, "notices", texts);
+}
+
 void record_covers(Scenario& scenario, Problems& problems) {
   const auto files = files_read(problems);
   for (const auto& file : files) {
     if (file.starts_with("../") && scenario.document.find(covers_key) != nullptr)
-      problems.notice({}, format("reads {}, which is outside the project; reports and stored runs "
+      problems.inform({}, format("reads {}, which is outside the project; reports and stored runs "
                                  "can contain its text",
                                  file));
   }
@@ -151,6 +165,7 @@ void record_covers(Scenario& scenario, Problems& problems) {
   if (covers_texts(scenario.document, "files").empty())
     add_covers_texts(scenario.document, "files", files);
   record_left_out(scenario, problems);
+  record_notices(scenario, problems);
   if (files.empty()) return;  // the scenario's own defaults are no guesses
   for (const auto& part : scenario.setup->pipeline_view(scenario.document).parts) {
     for (const auto& each : part.settings) {
@@ -165,12 +180,12 @@ void record_covers(Scenario& scenario, Problems& problems) {
 report::Covers covers_of(const Scenario& scenario) {
   const auto& document = scenario.document;
   report::Covers covers{covers_texts(document, "files"), covers_texts(document, "guessed"),
-                        covers_texts(document, "left_out")};
-  for (auto* gaps : {&covers.guessed, &covers.left_out})
+                        covers_texts(document, "left_out"), covers_texts(document, "notices")};
+  for (auto* gaps : {&covers.guessed, &covers.left_out, &covers.notices})
     std::erase_if(*gaps, [&](const auto& gap) { return is_confirmed(document, gap); });
   if (covers.has_gaps()) {
     const auto secrets = secrets_of(document);
-    for (auto* gaps : {&covers.guessed, &covers.left_out}) {
+    for (auto* gaps : {&covers.guessed, &covers.left_out, &covers.notices}) {
       for (auto& gap : *gaps) gap = secrets.hide(gap);
     }
   }

@@ -21,6 +21,8 @@ std::vector<std::string> files_read(const Problems& problems);
 /// Adds to the table what was noted while the scenario's files were read. In a project from
 /// `init`, a file outside its folder also gets a notice, because reports can quote it.
 void record_covers(Scenario& scenario, Problems& problems);
+/// Only the notices that are more than information.
+void record_notices(Scenario& scenario, const Problems& problems);
 /// Only the parts that the readers of its files have left out.
 void record_left_out(Scenario& scenario, const Problems& problems);
 

@@ -58,6 +58,7 @@ struct Breach {
   std::string unit{};         // see report::Anomaly
   std::string item{};         // likewise
   bool is_only_risk = false;  // the harm has not happened: it is noted, and not counted
+  bool is_indirect = false;   // see report::Anomaly
 };
 
 }  // namespace logquake::scenario

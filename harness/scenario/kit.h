@@ -206,6 +206,9 @@ class World {
   /// What it is at while it is not ready: "creates topic orders". As long as this changes it takes
   /// its time, and is not stuck.
   virtual std::string preparing() const { return {}; }
+  /// Brings a ready platform into the state of one that has run for long, and returns what is still
+  /// missing. A run that waits for this calls it ten times a simulated second, before start_load().
+  virtual std::vector<Pending> warm_up() { return {}; }
   /// Starts the workloads. Called once, when ready.
   virtual void start_load() = 0;
   /// Whether the workloads have done what they had to do. Those without an end are told to stop by

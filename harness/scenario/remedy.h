@@ -51,6 +51,7 @@ struct SettingChange {
   std::vector<TextEdit> edits{};  // empty: it has to be made by hand
   /// A regular expression for the `set` of other changes, without which this one would do harm.
   std::string needs{};
+  std::string price{};  // a sentence, if the change weakens a guarantee
   LOGQUAKE_FIELDS(set, setting, owner, was, file, line, written);
 };
 

@@ -16,7 +16,9 @@
 #include "harness/scenario/exam_file.h"
 #include "harness/scenario/fault_sequence.h"
 #include "harness/scenario/fault_writer.h"
+#include "harness/scenario/first_start.h"
 #include "harness/scenario/scenario_reader.h"
+#include "harness/scenario/stored_defaults.h"
 #include "reports/secrets/secret_scan.h"
 #include "sim/base/format.h"
 
@@ -75,7 +77,7 @@ Overrides with_secrets_restored(Overrides overrides, Scenario& scenario, Problem
     assignment = secrets.restore(assignment);
     if (std::ranges::any_of(report::find_secrets(assignment), report::is_mask,
                             &report::SecretSpan::value)) {
-      problems.notice({},
+      problems.inform({},
                       "--set has a masked password: the run uses the asterisks, so its fingerprint "
                       "may differ from the original's");
     }
@@ -120,6 +122,7 @@ std::optional<Scenario> read(Value document, const std::string& asked_for, const
     scenario.lesson = *lesson;
     scenario.document.remove("lesson");
   }
+  name_defaults(scenario.document, current_defaults);
   const auto rehearsal = origin != Origin::file ? Rehearsal::none
                          : overrides.is_checked ? Rehearsal::judged
                                                 : Rehearsal::told;
@@ -129,6 +132,8 @@ std::optional<Scenario> read(Value document, const std::string& asked_for, const
     hide_secrets(problems, secrets_of(scenario.document, overrides.sets));
   if (!problems.empty()) return std::nullopt;
   if (origin != Origin::memory) use_default_mix(scenario);
+  if (!scenario.mix.families.empty() || has_fault_sequences(scenario.document))
+    scenario.has_default_first_start = settle_by_default(scenario.document);
   if (origin == Origin::file) record_covers(scenario, problems);
   scenario.notices = problems.notices();
   return scenario;
@@ -159,6 +164,14 @@ std::optional<Scenario> prepared_for_sequences(Scenario scenario, std::uint64_t 
 
 }  // namespace
 
+std::pair<std::string_view, std::string_view> as_flag(std::string_view assignment) {
+  if (assignment.starts_with(forbid_assignment))
+    return {"--forbid", assignment.substr(forbid_assignment.size())};
+  if (assignment.starts_with(allow_assignment))
+    return {"--allow", assignment.substr(allow_assignment.size())};
+  return {"--set", assignment};
+}
+
 std::vector<std::string> file_keys_of(const Kit& kit) {
   auto keys = kit.file_keys();
   keys.emplace_back(journal_key);
@@ -174,6 +187,13 @@ std::vector<Choice> common_keys() {
       {"allow-dead-links",
        "true: a connector or application that has stopped for good is reported, but does not fail "
        "the run by itself"},
+      {"first-start",
+       "true: faults and workloads start as soon as the servers are up; false: they wait until the "
+       "platform has settled; \"even-seeds\": true for those seeds; default: false with random "
+       "faults and in a stepped run, else true"},
+      {"defaults",
+       "the release whose defaults apply; with \"0.6\", lost or wrong data fails only where it is "
+       "forbidden, and random faults do not wait for a settled platform"},
       {"default-checkers",
        "false: run only the checkers of [[expect]], to see what the flows count after an injected "
        "bug; reported as a gap"},
@@ -209,8 +229,10 @@ std::vector<Choice> common_keys() {
        "[swarm]: settings = [{ key = \"cluster.brokers\", among = [3, 5] }]: settings that each "
        "seed picks at random, `from` .. `to` or `among`, each applied with a `chance` (1/2)"},
       {"expect",
-       "[[expect]]: an invariant, by checker, see `logquake list checkers`; or forbid = \"loss\": "
-       "fail on an anomaly class even if the configuration allows it, see `logquake list bars`"},
+       "[[expect]]: an invariant, by checker, see `logquake list checkers`; or forbid = "
+       "\"duplicates\": "
+       "fail on a further anomaly class, see `logquake list bars`; or allow = "
+       "\"kafka.acks-1:topic=metrics\": accept lost or wrong data with that cause"},
       {"probes",
        "[probes]: what a hunt with --require-probes must reach: require = [...], or all but "
        "except = [...], see `logquake list probes`"},

@@ -61,7 +61,8 @@ struct Scenario {
   bool has_default_errors = false;  // likewise `faults.errors`
   /// The steps with `branch = true`. They count from 0 here, and follow the random steps in a run.
   sim::FaultPlan branch_plan{};
-  std::optional<WallTime> start{};  // of the wall clocks, instead of sim::Options::start
+  std::optional<WallTime> start{};       // of the wall clocks, instead of sim::Options::start
+  bool has_default_first_start = false;  // `first-start` is in the document, but not in the file
 
   /// Of the effective document, whatever its spacing and order of keys.
   std::uint64_t content_hash() const;
@@ -71,6 +72,11 @@ struct Scenario {
 
 /// What --forbid is short for, as an override: a further [[expect]] with `forbid`.
 inline constexpr std::string_view forbid_assignment = "expect.+.forbid=";
+/// The same for --allow.
+inline constexpr std::string_view allow_assignment = "expect.+.allow=";
+
+/// The flag that the assignment is written with, and its value: {"--forbid", "loss"}.
+std::pair<std::string_view, std::string_view> as_flag(std::string_view assignment);
 
 /// What a command line adds to a file.
 struct Overrides {

@@ -11,11 +11,13 @@
 #include "harness/scenario/fault_reader.h"
 #include "harness/scenario/fault_sequence.h"
 #include "harness/scenario/fault_words.h"
+#include "harness/scenario/first_start.h"
 #include "harness/scenario/kit_choice.h"
 #include "harness/scenario/program_tables.h"
 #include "harness/scenario/required_probes.h"
 #include "harness/scenario/start_time.h"
 #include "harness/scenario/step.h"
+#include "harness/scenario/stored_defaults.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 
@@ -88,6 +90,10 @@ class Reader {
     scenario_.length = span("length", scenario_.length);
     scenario_.settle = span("settle", scenario_.settle);
     scenario_.bans.allows_dead_links = root_.boolean("allow-dead-links", false);
+    scenario_.bans.protects_data =
+        root_.choice(defaults_key, {std::string(former_defaults), std::string(current_defaults)},
+                     std::string(current_defaults)) == current_defaults;
+    check_first_start(root_);
     scenario_.start = read_start_time(root_);
     read_network();
     if (const auto text = root_.optional_text("strategy")) {
@@ -304,8 +310,9 @@ class Reader {
     auto known = own;
     for (auto& name : names_of(common_checkers())) known.push_back(std::move(name));
     for (auto& table : root_.tables("expect")) {
-      if (table.has("forbid")) {
+      if (table.has("forbid") || table.has("allow")) {
         read_forbidden(table);
+        read_allowed(table);
         if (!table.has("checker")) continue;
       }
       const auto name = table.required_text("checker");
@@ -368,14 +375,37 @@ class Reader {
     }
   }
 
+  void read_allowed(TableReader& table) {
+    for (const auto& text : table.texts("allow")) {
+      const auto colon = text.find(':');
+      const auto cause = text.substr(0, colon);
+      const auto scope = colon == std::string::npos ? "" : text.substr(colon + 1);
+      const auto harm = report::harm_named(cause);
+      const bool is_cause = harm ? *harm == report::Harm::loss || *harm == report::Harm::outage ||
+                                       report::is_wrong_data(*harm)
+                                 : cause.find('.') != std::string::npos &&
+                                       cause.find_first_of("= ") == std::string::npos;
+      if (is_cause && (colon == std::string::npos || is_scope(scope))) {
+        scenario_.bans.allowances.push_back({cause, scope});
+      } else {
+        table.fail("allow", format("\"{}\": expected loss, divergence, outage or the cause that a "
+                                   "result prints, as in \"kafka.acks-1:topic=orders\"",
+                                   text));
+      }
+    }
+  }
+
+  static bool is_scope(const std::string& scope) {
+    const auto equals = scope.find('=');
+    const std::vector<std::string> kinds{"topic", "table", "group", "queue"};
+    return !scope.empty() && !scope.ends_with('=') &&
+           (equals == std::string::npos || contains(kinds, scope.substr(0, equals)));
+  }
+
   void read_scoped_ban(TableReader& table, std::optional<report::Harm> harm,
                        const std::string& text) {
     const auto scope = text.substr(text.find(':') + 1);
-    const auto equals = scope.find('=');
-    const std::vector<std::string> kinds{"topic", "table", "group", "queue"};
-    const bool is_known = equals == std::string::npos || contains(kinds, scope.substr(0, equals));
-    if (harm && is_known && !scope.empty() && !scope.ends_with('='))
-      return scenario_.bans.harms.push_back({*harm, scope});
+    if (harm && is_scope(scope)) return scenario_.bans.harms.push_back({*harm, scope});
     table.fail("forbid",
                format("\"{}\": expected an anomaly class and a topic, table, group or queue, as in "
                       "\"loss:topic=orders\" or \"duplicates:table=copy.users\"",

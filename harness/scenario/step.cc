@@ -81,9 +81,14 @@ std::vector<std::string> client_verbs_of(const Setup& setup) {
 Result<Step> parse_step(std::string_view line, const std::vector<std::string>& client_verbs) {
   const auto head = words_of(line.substr(0, first_unquoted_colon(line)));
   if (head.empty()) return bad_step("expected a step, such as \"advance 10s\", found nothing");
-  if (const auto at = line.find(try_prefix); head.front() == "try" && at != std::string::npos) {
-    const auto rest = line.substr(at + try_prefix.size());
-    if (head.size() > 1 && head[1] == "try") return bad_step("try: expected a step, found \"try\"");
+  if (std::ranges::count(line.substr(0, first_unquoted_colon(line)), '"') % 2 != 0)
+    return bad_step("a double quote is not closed");
+  if (head.front() == "try") {
+    if (head.size() == 1) return bad_step("try: expected a step, found nothing");
+    if (head[1] == "try") return bad_step("try: expected a step, found \"try\"");
+    if (head[1] == "attack")
+      return bad_step("try: an attack needs none, because its faults may miss");
+    const auto rest = line.substr(line.find("try") + try_prefix.size());
     auto step = parse_step(rest, client_verbs);
     if (step) step->may_fail = true;
     return step;

@@ -46,6 +46,8 @@ class SteppedWorld {
   virtual void set_working(bool is_working) = 0;
   /// Whether the servers have their full redundancy. The clients may still be behind.
   virtual bool has_recovered() const = 0;
+  /// Whether a writer of the scenario has written nothing.
+  virtual bool has_unused_writer() const { return false; }
 };
 
 }  // namespace logquake::scenario

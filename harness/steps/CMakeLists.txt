@@ -8,6 +8,7 @@ logquake_library(steps
     live_verdict.cc
     pace.cc
     step_protocol.cc
+    property_tally.cc
     stepped_run.cc
   PUBLIC logquake::engine
   PRIVATE nlohmann_json::nlohmann_json)

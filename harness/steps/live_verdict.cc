@@ -36,7 +36,8 @@ std::string verdict_as_json(std::string_view name, const std::string& headline,
                      {"lost", flow.lost},
                      {"duplicated", flow.duplicated},
                      {"stale", flow.stale},
-                     {"pending", flow.pending}});
+                     {"pending", flow.pending},
+                     {"removed", flow.removed}});
   }
   auto harms = Json::array();
   for (const auto& each : report::explanations_of(run)) {
@@ -47,9 +48,14 @@ std::string verdict_as_json(std::string_view name, const std::string& headline,
                      {"action", each.action}});
   }
   const Json verdict{
-      {"name", name},         {"final", is_final},  {"milliseconds", run.simulated / 1ms},
-      {"headline", headline}, {"details", details}, {"flows", flows},
-      {"harms", harms}};
+      {"name", name},
+      {"final", is_final},
+      {"milliseconds", run.simulated / 1ms},
+      {"headline", headline},
+      {"details", details},
+      {"flows", flows},
+      {"harms", harms},
+      {"fails_on_data", !run.violations.empty() && run.violations.front().allow.has_value()}};
   return printed_json(verdict);
 }
 
@@ -77,7 +83,10 @@ report::RunReport provisional_report(const Stage& stage) {
 
 std::string provisional_verdict_json(const report::RunReport& so_far) {
   if (!so_far.violations.empty())
-    return verdict_as_json("forbidden", "An invariant is violated", so_far);
+    return verdict_as_json(
+        "forbidden",
+        so_far.violations.front().allow ? "Data is lost or wrong" : "An invariant is violated",
+        so_far);
   std::string harms;
   for (const auto& total : report::outcome_of(so_far))
     harms += format("{} {}: {}", harms.empty() ? ", with" : "; also", report::title_of(total.harm),

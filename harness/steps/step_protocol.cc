@@ -27,13 +27,30 @@ std::string with_run_status(OrderedJson reply, const SteppedRun& run) {
   return printed_json(reply);
 }
 
+std::string tally_reply(const JsonRequest& request) {
+  request.allow({"summaries"});
+  PropertyTally tally;
+  for (const auto& line : request.texts("summaries")) {
+    try {
+      tally.add(from_json_line<CaseSummary>(line));
+    } catch (const std::exception&) {
+      throw std::invalid_argument("summaries: expected the `summary` of replies to \"finish\"");
+    }
+  }
+  return printed_json(OrderedJson{{"passed", tally.has_passed()}, {"text", tally.text()}});
+}
+
 std::string verdict_reply(SteppedRun& run) {
   const auto report = run.report_so_far();
   const bool is_final = !run.goes_on();
   auto reply = parsed_json<OrderedJson>(is_final ? final_verdict_json(report)
                                                  : provisional_verdict_json(report));
   reply.erase("milliseconds");
-  if (is_final) reply["fingerprint"] = report::hex(report.fingerprint);
+  if (is_final) {
+    reply["fingerprint"] = report::hex(report.fingerprint);
+    reply["discarded"] = is_discarded(report);
+    reply["summary"] = json_line(summary_of_case(report, run.step_outcomes()));
+  }
   reply["steps"] = run.steps();
   return with_run_status(std::move(reply), run);
 }
@@ -52,7 +69,9 @@ std::string StepProtocol::reply_to(std::string_view line) {
     if (call == "step") return step(request);
     if (call == "state") return state(request);
     if (call == "save") return save(request);
-    const std::vector<std::string> calls{"start", "step", "state", "verdict", "finish", "save"};
+    if (call == "tally") return tally_reply(request);
+    const std::vector<std::string> calls{"start",  "step", "state", "verdict",
+                                         "finish", "save", "tally"};
     if (!contains(calls, call))
       throw std::invalid_argument(format("unknown call \"{}\"{}", call, suggestion(call, calls)));
     request.allow({});
@@ -70,7 +89,7 @@ SteppedRun& StepProtocol::current_run() {
 }
 
 std::string StepProtocol::start(const JsonRequest& request) {
-  request.allow({"scenario", "toml", "seed", "set", "forbid", "defects"});
+  request.allow({"scenario", "toml", "seed", "set", "forbid", "allow", "defects"});
   if (request.has("scenario") == request.has("toml"))
     throw std::invalid_argument(R"(expected either "scenario" or "toml")");
   ScenarioRequest wanted{.overrides = {request.texts("set"), request.texts("defects")}};
@@ -78,11 +97,18 @@ std::string StepProtocol::start(const JsonRequest& request) {
   if (request.has("toml")) wanted.toml = request.text("toml");
   for (const auto& harm : request.texts("forbid"))
     wanted.overrides.sets.push_back(std::string(forbid_assignment) + harm);
+  for (const auto& cause : request.texts("allow"))
+    wanted.overrides.sets.push_back(std::string(allow_assignment) + cause);
   const auto seed = request.number("seed", 1);
   const auto scenario = or_throw(host_.load(wanted));
   run_.reset();
   run_.emplace(scenario, SteppedRunOptions{.seed = seed});
-  return with_run_status({{"client_steps", run_->client_steps()}}, *run_);
+  const auto covers = run_->covers();
+  return with_run_status({{"client_steps", run_->client_steps()},
+                          {"guessed", covers.guessed},
+                          {"left_out", covers.left_out},
+                          {"notices", covers.notices}},
+                         *run_);
 }
 
 std::string StepProtocol::step(const JsonRequest& request) {

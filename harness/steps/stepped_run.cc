@@ -8,7 +8,9 @@
 #include "harness/run/concrete.h"
 #include "harness/run/open_run.h"
 #include "harness/run/report_secrets.h"
+#include "harness/scenario/covers_table.h"
 #include "harness/scenario/fault_words.h"
+#include "harness/scenario/first_start.h"
 #include "harness/steps/attack_schedule.h"
 #include "harness/steps/live_verdict.h"
 #include "sim/base/format.h"
@@ -17,25 +19,46 @@
 namespace logquake::scenario {
 
 // With nothing left that a seed picks, so that live run and replay read the same document.
-Result<Value> stepped_document_of(const Scenario& scenario, std::uint64_t seed) {
+Result<Value> stepped_document_of(const Scenario& scenario, const SteppedRunOptions& options) {
   if (scenario.journal) {
     return Error{
         ErrorCode::invalid_argument,
         format("{} is a recorded session of `serve`, and takes no steps", scenario.asked_for)};
   }
-  auto own = for_seed(scenario, seed);
+  auto own = for_seed(scenario, options.seed);
   if (!own) return own.error();
   auto document = std::move(own->document);
   document.set("name", Value::of_text(scenario.name));
   remove_random_faults(document);
-  if (!has_steps(document)) document.set(steps_key, Value::of_list({}));
+  if (has_steps(document)) return document;  // stored steps keep their times
+  document.set(steps_key, Value::of_list({}));
+  if (options.settles) settle_by_default(document);
   return document;
 }
 
 namespace {
 
-Scenario stepped_scenario_of(const Scenario& scenario, std::uint64_t seed) {
-  auto document = stepped_document_of(scenario, seed);
+/// The step's words without the values that a generator may have drawn.
+std::string kind_of_step(const Step& step) {
+  if (step.kind == Step::Kind::fault) return step.words;
+  if (step.kind == Step::Kind::wait) return "wait " + step.words;
+  auto words = format("{} {}", step.client.verb, step.client.subject);
+  if (!step.client.text || step.client.verb == "produce") return words;
+  words += ": ";
+  bool is_quoted = false;
+  for (const char each : *step.client.text) {
+    if (each == '\'') is_quoted = !is_quoted;
+    if (!is_quoted && each != '\'' && (each < '0' || each > '9')) {
+      words += each;
+    } else if (words.back() != '?') {
+      words += '?';
+    }
+  }
+  return words;
+}
+
+Scenario stepped_scenario_of(const Scenario& scenario, const SteppedRunOptions& options) {
+  auto document = stepped_document_of(scenario, options);
   if (!document) throw std::invalid_argument(document.error().message);
   Problems problems(scenario.asked_for);
   auto stepped =
@@ -50,7 +73,7 @@ class SteppedRun::Driver {
  public:
   Driver(const Scenario& original, SteppedRunOptions given)
       : options(std::move(given)),
-        scenario(stepped_scenario_of(original, options.seed)),
+        scenario(stepped_scenario_of(original, options)),
         steps(steps_of(scenario.document, *scenario.setup)),
         open(scenario,
              {.seed = options.seed, .watch = options.watch, .invariants = options.invariants}) {
@@ -116,6 +139,7 @@ class SteppedRun::Driver {
   OpenRun open;
   Duration now{};
   std::optional<report::RunReport> report;
+  StepOutcomes outcomes;
 
  private:
   /// An attack's own estimate can be too short: a broker that restarts within its old ZooKeeper
@@ -209,6 +233,7 @@ SteppedRun::~SteppedRun() = default;
 
 Result<StepResult> SteppedRun::try_step(std::string_view words) {
   const auto& scenario = driver_->scenario;
+  Step step;
   const auto perform = [&]() -> Result<StepResult> {
     if (const auto split = words_of(words); !split.empty() && split.front() == "attack") {
       const auto number = parse_number<std::uint64_t>(split.size() == 2 ? split.back() : "");
@@ -216,16 +241,23 @@ Result<StepResult> SteppedRun::try_step(std::string_view words) {
       return Error{ErrorCode::invalid_argument,
                    format("expected a number, as in \"attack 7\", found \"{}\"", words)};
     }
-    const auto step = read_step(words, *scenario.setup, *scenario.kit);
-    return step ? driver_->perform(*step) : step.error();
+    const auto read = read_step(words, *scenario.setup, *scenario.kit);
+    if (!read) return read.error();
+    step = *read;
+    return driver_->perform(step);
   };
   auto result = perform();
+  const bool is_counted = result && !step.only_passes_time();
+  if (is_counted && result->is_done()) driver_->outcomes[kind_of_step(step)].clear();
   if (result && result->message.empty()) return result;
   auto with_words = document();  // a refused step is not stored
   with_words.set("refused", Value::of_text(std::string(words)));
   const auto secrets = secrets_of(with_words);
   if (!result) return Error{result.error().code, secrets.hide(result.error().message)};
   result->message = secrets.hide(result->message);
+  // After `try`, a client may be refused on purpose.
+  if (is_counted && result->status == StepStatus::failed && (!step.may_fail || result->is_suspect))
+    driver_->outcomes.try_emplace(kind_of_step(step), result->message);
   return result;
 }
 
@@ -278,6 +310,15 @@ std::vector<std::string> SteppedRun::client_steps() const {
 }
 
 std::vector<std::string> SteppedRun::steps() const { return printable_steps(document()); }
+
+StepOutcomes SteppedRun::step_outcomes() const {
+  const auto secrets = secrets_of(document());
+  StepOutcomes masked;
+  for (const auto& [words, error] : driver_->outcomes) masked[secrets.hide(words)] = error;
+  return masked;
+}
+
+report::Covers SteppedRun::covers() const { return covers_of(driver_->scenario); }
 
 Value SteppedRun::document() const {
   auto document = driver_->scenario.document;

@@ -11,6 +11,7 @@
 #include "harness/scenario/invariant.h"
 #include "harness/scenario/scenario.h"
 #include "harness/scenario/step_result.h"
+#include "harness/steps/property_tally.h"
 #include "reports/run_report.h"
 
 namespace logquake::scenario {
@@ -20,11 +21,13 @@ struct SteppedRunOptions {
   std::vector<Invariant> invariants{};
   /// As RunRequest::watch.
   std::function<void(sim::Simulation&)> watch{};
+  /// Whether the first step waits for a settled platform, unless the scenario has `first-start`.
+  bool settles = true;
 };
 
 /// What a stepped run of the scenario reads: with the settings that the seed picks, without random
 /// faults, and with a list of steps. Errors: invalid_argument.
-Result<Value> stepped_document_of(const Scenario& scenario, std::uint64_t seed);
+Result<Value> stepped_document_of(const Scenario& scenario, const SteppedRunOptions& options);
 
 /// It opens no socket and starts no process. A call returns when its step is over.
 ///
@@ -35,7 +38,7 @@ Result<Value> stepped_document_of(const Scenario& scenario, std::uint64_t seed);
 ///     EXPECT_EQ(run.finish().verdict, report::Verdict::passed);
 class SteppedRun {
  public:
-  /// Returns when the platform is ready and the scenario's own `steps`, if any, are done. The random
+  /// Returns when the platform has settled and the scenario's own `steps`, if any, are done. The random
   /// faults of [faults] are left out: `attack` draws them instead. The scenario's catalog must
   /// outlive the run. Throws std::invalid_argument for a scenario that cannot be stepped.
   explicit SteppedRun(const Scenario& scenario, SteppedRunOptions options = {});
@@ -70,6 +73,10 @@ class SteppedRun {
   std::vector<std::string> client_steps() const;
   /// The steps so far, with each attack as the faults that it has injected. Passwords are masked.
   std::vector<std::string> steps() const;
+  /// Of the caller's own steps. Steps that differ only in numbers or values count as one.
+  StepOutcomes step_outcomes() const;
+  /// What the scenario guesses or leaves out, and its notices.
+  report::Covers covers() const;
   /// The scenario with these steps. A run of it with the same options has the same fingerprint.
   Value document() const;
   const SteppedRunOptions& options() const;

@@ -3,7 +3,7 @@ if(NOT LOGQUAKE_BUILD_TESTS)
   return()
 endif()
 add_library(logquake_scenario_testing case_failure.cc drawn_case.cc fault_plans.cc other_faults.cc property_size.cc
-  hunt_passes.cc property_fails.cc property_tally.cc run_passes.cc step_commands.cc)
+  hunt_passes.cc property_fails.cc test_tally.cc run_passes.cc step_commands.cc)
 add_library(logquake::scenario_testing ALIAS logquake_scenario_testing)
 set_target_properties(logquake_scenario_testing PROPERTIES EXPORT_NAME scenario_testing)
 logquake_public_headers(logquake_scenario_testing)

@@ -7,6 +7,7 @@
 #include "harness/inspect/run_directory.h"
 #include "harness/run/replay_command.h"
 #include "harness/shrink/counterexample.h"
+#include "harness/steps/property_tally.h"
 #include "harness/testing/shrink_history.h"
 #include "sim/base/format.h"
 
@@ -29,8 +30,8 @@ std::string command_with_case(const std::filesystem::path& path) {
 }  // namespace
 
 bool fails_property(const report::RunReport& report, const RunPassesOptions& options) {
-  const bool is_doubted = report.verdict == report::Verdict::unknown && !report.doubts.empty();
-  return report.verdict != report::Verdict::passed && !(is_doubted && options.may_prove_nothing);
+  return report.verdict != report::Verdict::passed &&
+         !(is_discarded(report) && options.may_prove_nothing);
 }
 
 std::string save_failure(const DrawnCase& drawn, const Catalog& catalog,

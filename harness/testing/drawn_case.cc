@@ -11,6 +11,7 @@
 #include "harness/run/runner.h"
 #include "harness/scenario/content_hash.h"
 #include "harness/scenario/fault_reader.h"
+#include "harness/scenario/first_start.h"
 #include "harness/shrink/reduction.h"
 #include "harness/shrink/setting_reductions.h"
 #include "harness/testing/shrink_history.h"
@@ -114,6 +115,7 @@ rc::Gen<Value> with_faults(rc::Gen<Value> documents, const Catalog& catalog,
     if (narrow) narrow(range);
     const auto plan = *fault_plans(std::move(range));
     remove_random_faults(document);
+    settle_by_default(document);
     if (plan.steps.empty()) return document;
     document.set("fault", *to_value(plan).find("fault"));
     if (document.find("faults") == nullptr) document.set("faults", Value::of_table());

@@ -4,7 +4,7 @@
 
 #include <sstream>
 
-#include "harness/testing/property_tally.h"
+#include "harness/testing/test_tally.h"
 
 namespace logquake::scenario {
 

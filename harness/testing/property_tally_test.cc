@@ -1,6 +1,6 @@
-#include "harness/testing/property_tally.h"
-
 #include <gtest/gtest.h>
+
+#include "harness/testing/test_tally.h"
 
 namespace logquake::scenario {
 namespace {
@@ -12,17 +12,29 @@ report::RunReport case_that_is(report::Verdict verdict) {
   return report;
 }
 
-TEST(PropertyTally, IsUnknownWhereMostCasesProvedNothing) {
+TEST(PropertyTally, FailsWhereMostCasesWereDiscarded) {
   PropertyTally tally;
-  tally.add(case_that_is(report::Verdict::passed));
-  tally.add(case_that_is(report::Verdict::unknown));
-  EXPECT_FALSE(tally.is_too_idle());
+  tally.add(summary_of_case(case_that_is(report::Verdict::passed)));
+  tally.add(summary_of_case(case_that_is(report::Verdict::unknown)));
+  EXPECT_TRUE(tally.has_passed());
 
-  tally.add(case_that_is(report::Verdict::unknown));
+  tally.add(summary_of_case(case_that_is(report::Verdict::unknown)));
 
-  EXPECT_TRUE(tally.is_too_idle());
+  EXPECT_FALSE(tally.has_passed());
   EXPECT_EQ(tally.text(),
-            "UNKNOWN: 2 of 3 cases proved nothing, the first because no record was acknowledged");
+            "UNKNOWN: 3 cases, 2 discarded, 0 faults; no harm\n"
+            "Most cases were discarded, the first because no record was acknowledged");
+}
+
+TEST(PropertyTally, FailsUntilEachStepHasSucceededOnce) {
+  PropertyTally tally;
+  for (int cases = 0; cases < 3; ++cases)
+    tally.add({.steps = {{"kill crashed", "nobody is down"}}});
+  EXPECT_FALSE(tally.has_passed());
+
+  tally.add({.steps = {{"kill crashed", ""}}});
+
+  EXPECT_TRUE(tally.has_passed());
 }
 
 TEST(PropertyTally, AddsUpTheHarmOfItsCases) {
@@ -36,12 +48,12 @@ TEST(PropertyTally, AddsUpTheHarmOfItsCases) {
                          .causes = {{report::Harm::loss, 3, "acks=1"}}});
   PropertyTally tally;
 
-  for (const auto& each : {lossy, lossy, case_that_is(report::Verdict::passed)}) tally.add(each);
+  for (const auto& each : {lossy, lossy, case_that_is(report::Verdict::passed)})
+    tally.add(summary_of_case(each));
 
   EXPECT_EQ(tally.text(),
-            "DATA LOSS: 6 records in 2 of 3 runs "
-            "(acks=1). PASSED, because this configuration allows it; --forbid loss fails on it. 3 "
-            "cases judged");
+            "PASSED: 3 cases, 0 discarded, 0 faults; allowed data loss: 6 records in 2 of 3 runs "
+            "(acks=1)");
 }
 
 }  // namespace

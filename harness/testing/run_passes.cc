@@ -3,8 +3,8 @@
 #include "harness/run/runner.h"
 #include "harness/scenario/content_hash.h"
 #include "harness/testing/case_failure.h"
-#include "harness/testing/property_tally.h"
 #include "harness/testing/shrink_history.h"
+#include "harness/testing/test_tally.h"
 
 namespace logquake::scenario {
 namespace {
@@ -45,7 +45,7 @@ void expect_run_passes(const DrawnCase& drawn, const Catalog& catalog,
                        const RunPassesOptions& options) {
   const auto judged = judge_case(drawn, catalog, options);
   if (judged.trouble) RC_FAIL(*judged.trouble);
-  count_for_current_test(judged.report);
+  count_for_current_test(summary_of_case(judged.report));
 }
 
 void expect_runs_pass(const Scenario& scenario, const RunPassesOptions& options) {

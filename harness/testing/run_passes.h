@@ -24,8 +24,7 @@ struct RunPassesOptions {
   std::int64_t shrink_runs = 0;
   /// The file's name; empty: that of the GoogleTest test that runs.
   std::string name{};
-  /// Whether a run may end in nothing but doubts: a drawn fault may miss, a drawn load achieve
-  /// nothing, which breaks no promise.
+  /// Whether a case that wrote nothing is discarded. Any other doubt fails.
   bool may_prove_nothing = true;
   /// Your own, made with always() or at_end(). They fail the case as a built-in one does.
   std::vector<Invariant> invariants{};

@@ -6,8 +6,8 @@
 #include "harness/scenario/step.h"
 #include "harness/shrink/shrink.h"
 #include "harness/testing/case_failure.h"
-#include "harness/testing/property_tally.h"
 #include "harness/testing/shrink_history.h"
+#include "harness/testing/test_tally.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -96,7 +96,8 @@ void detail::expect_scripts_pass(const Scenario& scenario, const rc::Gen<Command
     if (stepped.goes_on()) throw;  // otherwise the violation explains the command's failure
   }
   const auto& report = stepped.finish();
-  if (!fails_property(report, options)) return count_for_current_test(report);
+  if (!fails_property(report, options))
+    return count_for_current_test(summary_of_case(report, stepped.step_outcomes()));
   auto shrinking = options;
   if (shrinking.shrink_runs == 0) shrinking.shrink_runs = ShrinkRequest{}.most_runs;
   if (rc::detail::configuration().testParams.disableShrinking) shrinking.shrink_runs = 0;

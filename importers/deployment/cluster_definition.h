@@ -12,7 +12,12 @@ struct ClusterDefinition {
   std::string version{};
   Settings settings{};
   std::vector<TopicDefinition> topics{};
+  bool lacks_volumes = false;  // no broker has a persistent volume
 };
+
+inline constexpr std::string_view mixed_storage =
+    "only some pods lack a persistent volume, and the simulated ones all keep their disks; "
+    "cluster.ephemeral_storage = true makes all brokers lose them";
 
 /// A setting of a broker or topic that is not understood. One that decides about durability gets its
 /// usual values, the safest first.

@@ -99,7 +99,8 @@ class ComposeReader {
       names.resize(std::min<std::size_t>(names.size(), 1));
     }
     for (const auto& name : names) {
-      root.at.notice(problems_, format("{} is applied too, as docker compose does", name));
+      root.at.notice(problems_, format("{} is applied too, as docker compose does", name),
+                     {.is_informative = true});
       if (may_follow(root)) add_file(load(name, root, problems_));
     }
   }
@@ -160,12 +161,19 @@ class ComposeReader {
     for (const auto& node : services_of(root).children) {
       auto found = std::ranges::find_if(
           services_, [&](const auto& each) { return each.service.name == node.key; });
-      if (found == services_.end())
-        found = services_.insert(found, ServiceLayers{{.name = node.key,
-                                                       .at = node.at,
-                                                       .hosts = {node.key},
-                                                       .deferred = Problems(problems_.file())}});
-      apply(node, root, *found);
+      const auto fresh = [&] {
+        return ServiceLayers{{.name = node.key,
+                              .at = node.at,
+                              .hosts = {node.key},
+                              .deferred = Problems(problems_.file())}};
+      };
+      if (found == services_.end()) found = services_.insert(found, fresh());
+      if (node.tag == "!override" || node.tag == "!reset") *found = fresh();
+      if (node.tag == "!reset") {
+        services_.erase(found);
+      } else {
+        apply(node, root, *found);
+      }
     }
     variables_ = outer;
   }
@@ -188,25 +196,25 @@ class ComposeReader {
     for (const auto& entry : node.children) {
       const auto& key = entry.key;
       const bool replaces = entry.tag == "!override" || entry.tag == "!reset";
+      if (replaces) forget(key, layers);
+      if (entry.tag == "!reset") {
+        if (key == "image") service.image = service.launch.image = "";
+        if (key == "command" || key == "entrypoint")
+          (key == "command" ? service.command : service.entrypoint) = {};
+        if (key == "profiles") service.is_active = true;
+        continue;  // its value is ignored
+      }
       apply_launch(entry, root, service);
       note_unset(entry, service);
       if (key == "image") {
         service.image = service.launch.image = text(entry);
       } else if (key == "environment") {
-        if (replaces) service.environment = {};
         add_variables(entry, service.environment, service.deferred);
       } else if (key == "env_file") {
-        if (replaces) layers.from_env_files = {};
         for (const auto& file : entry.as_list()) add_env_file(file, layers);
       } else if (key == "command" || key == "entrypoint") {
         (key == "command" ? service.command : service.entrypoint) = command_line(entry);
       } else if (key == "volumes") {
-        if (replaces) {
-          service.mounts.clear();
-          service.launch.binds.clear();
-          service.launch.volumes.clear();
-          service.launch.anonymous_volumes.clear();
-        }
         for (const auto& volume : entry.as_list()) add_volume(volume, service);
       } else if (key == "configs") {
         for (const auto& use : entry.as_list())
@@ -221,7 +229,6 @@ class ComposeReader {
       } else if (key == "ports") {
         for (const auto& port : entry.as_list()) service.ports.push_back(port_text(port));
       } else if (key == "scale" || key == "deploy") {
-        if (replaces) service.replicas = 1;
         apply_replicas(key == "scale" ? entry : entry["replicas"], service);
       } else if (key == "profiles") {
         const auto enabled = list_value(variables_.value("COMPOSE_PROFILES"));
@@ -235,6 +242,29 @@ class ComposeReader {
                                                key));
       }
     }
+  }
+
+  /// Drops what earlier files gave for a key whose values would otherwise be merged.
+  static void forget(const std::string& key, ServiceLayers& layers) {
+    auto& service = layers.service;
+    auto& launch = service.launch;
+    if (key == "environment") service.environment = {};
+    if (key == "env_file") layers.from_env_files = {};
+    if (key == "ports") service.ports.clear();
+    if (key == "expose") launch.expose.clear();
+    if (key == "depends_on") launch.depends_on.clear();
+    if (key == "scale" || key == "deploy") service.replicas = 1;
+    if (key == "command") launch.command = {};
+    if (key == "entrypoint") launch.entrypoint = {};
+    if (key == "build") {
+      launch.context = launch.dockerfile = launch.target = {};
+      launch.build_arguments = {};
+    }
+    if (key != "volumes") return;
+    service.mounts.clear();
+    launch.binds.clear();
+    launch.volumes.clear();
+    launch.anonymous_volumes.clear();
   }
 
   void note_unset(const YamlNode& node, ComposeService& service) const {

@@ -54,7 +54,8 @@ struct ComposeService {
   std::vector<std::string> hosts;  // the names by which other containers reach it
   std::vector<std::string> ports;  // "3307:3306"
   int replicas = 1;
-  bool is_active = true;  // false: it needs a profile that is not enabled
+  bool lacks_volume = false;  // a pod whose data ends with it
+  bool is_active = true;      // false: it needs a profile that is not enabled
   /// Reported only if the service is simulated: an application's missing env_file does not matter.
   Problems deferred{""};
   std::string folder = "?";  // of its Dockerfile; "?" is the start of no path

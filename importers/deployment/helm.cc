@@ -75,6 +75,7 @@ class ChartReading {
   ClusterDefinition cluster{.has_cluster = true};
   Settings ignored;  // keys without effect, and why
   Settings without_disks;
+  std::size_t kinds_of_pods = 0;
 
  private:
   void ignore(const YamlNode& node) {
@@ -132,6 +133,7 @@ class ChartReading {
   }
 
   Settings settings_of_pods(const YamlNode& role) {
+    ++kinds_of_pods;
     if (const auto& enabled = role["persistence"]["enabled"]; enabled.text == "false")
       without_disks.set({role.key, {}, enabled.at});
     const auto own_or_shared = [&](const char* key) -> const YamlNode& {
@@ -275,10 +277,10 @@ ClusterDefinition helm_cluster(const YamlNode& values, Problems& problems) {
           format("no Chart.yaml pins the chart's version: read as Bitnami's {}, but 32 ignores {}",
                  version, lost->name));
   }
-  for (const auto& pods : reading.without_disks.all)
-    leave_out_at(
-        pods.at, problems,
-        "persistence is off, so the log is lost with its pod; a simulated broker keeps its disk");
+  const auto& without_disks = reading.without_disks.all;
+  cluster.lacks_volumes = !without_disks.empty() && without_disks.size() == reading.kinds_of_pods;
+  if (!without_disks.empty() && !cluster.lacks_volumes)
+    leave_out_at(without_disks.front().at, problems, std::string(mixed_storage));
   return cluster;
 }
 

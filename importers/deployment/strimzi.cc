@@ -77,13 +77,7 @@ std::vector<ComposeService> containers_of(const std::vector<YamlNode>& documents
       const auto is_disk = [](const Setting& each) {
         return has_match(each.name, "(?i)volumeClaim|hostPath");
       };
-      if (role_of(service) == Role::broker &&
-          std::ranges::none_of(flattened(resource["spec"]).all, is_disk))
-        service.at.leave_out(
-            service.deferred,
-            format("{}:{}: {} has no persistent volume, so the log is lost with its pod; "
-                   "a simulated broker keeps its disk",
-                   base_name(service.at.file), service.at.place.line, service.name));
+      service.lacks_volume = std::ranges::none_of(flattened(resource["spec"]).all, is_disk);
       services.push_back(std::move(service));
     }
   }
@@ -138,17 +132,20 @@ Settings strimzi_connector_settings(const YamlNode& connector, Problems& problem
   return settings;
 }
 
-void report_ephemeral_storage(const std::vector<YamlNode>& documents, Problems& problems) {
+bool has_only_ephemeral_storage(const std::vector<YamlNode>& documents, Problems& problems) {
+  std::optional<Location> ephemeral;
+  bool has_volume = false;
   for (const auto* kind : {"Kafka", "KafkaNodePool"}) {
     for (const auto& resource : resources_of(documents, kind)) {
       for (const auto& field : flattened(resource["spec"]).all) {
-        if (field.value == "ephemeral" && has_match(field.name, R"(^(kafka\.)?storage\.)"))
-          leave_out_at(field.at, problems,
-                       "ephemeral storage is lost with its pod; a simulated broker keeps its disk "
-                       "unless a fault destroys it");
+        if (!has_match(field.name, R"(^(kafka\.)?storage\.)")) continue;
+        if (field.value == "ephemeral") ephemeral = field.at;
+        has_volume |= field.value == "persistent-claim";
       }
     }
   }
+  if (ephemeral && has_volume) leave_out_at(*ephemeral, problems, std::string(mixed_storage));
+  return ephemeral && !has_volume;
 }
 
 int strimzi_broker_count(const YamlNode& kafka, const std::vector<YamlNode>& documents,

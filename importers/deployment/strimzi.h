@@ -22,7 +22,8 @@ Settings strimzi_broker_settings(const YamlNode& kafka, Problems& problems);
 Settings strimzi_worker_settings(const YamlNode& connect, Problems& problems);
 Settings strimzi_connector_settings(const YamlNode& connector, Problems& problems);
 
-void report_ephemeral_storage(const std::vector<YamlNode>& documents, Problems& problems);
+/// Reports a mix of ephemeral and persistent storage, which is not simulated.
+bool has_only_ephemeral_storage(const std::vector<YamlNode>& documents, Problems& problems);
 
 /// Of the node pools with the broker role, or else spec.kafka.replicas; zero if neither is there.
 /// `at` gets the place of the number.

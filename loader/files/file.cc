@@ -37,9 +37,9 @@ std::vector<std::string> reset_files;
 void notice_reset_file(const Location& file) {
   constexpr std::size_t most = 3;
   const auto& project = find_process(main_process_id)->working_directory;
-  const bool is_temporary = (is_within(file.path, "/tmp") || is_within(file.path, "/run")) &&
-                            (project == "/tmp" || !is_within(file.path, project));
-  if (file.storage != Storage::container || is_temporary || reset_files.size() == most ||
+  const bool is_indirect = (is_within(file.path, "/tmp") || is_within(file.path, "/run")) &&
+                           (project == "/tmp" || !is_within(file.path, project));
+  if (file.storage != Storage::container || is_indirect || reset_files.size() == most ||
       std::ranges::count(reset_files, file.path) > 0)
     return;
   emit(FrameKind::outside_volumes, 0, 0, reset_files.emplace_back(file.path));

@@ -18,9 +18,9 @@ struct SlotState {
   bool is_lost = false;
   bool failover = false;
   bool is_synced = false;  // a standby's copy of a failover slot
-  bool is_temporary = false;
+  bool is_indirect = false;
   LOGQUAKE_FIELDS(name, plugin, database, restart_lsn, confirmed_flush_lsn, active_pid, is_lost,
-                  failover, is_synced, is_temporary);
+                  failover, is_synced, is_indirect);
 
   bool is_logical() const { return !plugin.empty(); }
 };

@@ -7,6 +7,7 @@
 #include "models/client/consumer.h"
 #include "models/tools/complaints.h"
 #include "models/tools/tool.h"
+#include "models/tools/typed_commands.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 
@@ -195,7 +196,7 @@ class ConsoleConsumer {
       ++count_;
       constexpr std::int64_t most_shown = 1000;  // chosen: nobody reads more of a terminal
       if (count_ <= most_shown) run_.print(line_of(record));
-      if (count_ == most_shown) run_.print("...");
+      if (count_ == most_shown + 1) run_.print(std::string(cut_off_line));
     }
     for (const auto& [partition, offset] : left) (void)consumer.seek(partition, offset);
   }

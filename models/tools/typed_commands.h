@@ -13,6 +13,9 @@
 
 namespace logquake::kafka::tools {
 
+/// The console consumer prints this in place of its further records.
+inline constexpr std::string_view cut_off_line = "... logquake shows only the first 1,000 records";
+
 struct TypedCommand {
   std::string tool;                // "kafka-topics", without folder and ending; empty: only a pause
   std::vector<ShellWord> words;    // behind the tool's name

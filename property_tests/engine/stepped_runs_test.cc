@@ -72,7 +72,7 @@ TEST(SteppedRuns, ProduceConsumeAndCommit) {
 
   EXPECT_EQ(run.step("produce orders key=\"a b\": 안녕: 1").records, std::vector{record});
   EXPECT_EQ(run.step("consume billing").records, std::vector{record});
-  EXPECT_TRUE(run.state().groups.at("billing").committed.empty());
+  EXPECT_EQ(run.state().groups.at("billing").committed.at("orders-0"), 0);
   EXPECT_TRUE(run.step("commit billing").is_done());
   EXPECT_EQ(run.state().groups.at("billing").committed.at("orders-0"), 1);
   const auto& partition = run.state().partitions.at("orders-0");
@@ -107,7 +107,7 @@ TEST(SteppedRuns, AnAttackWaitsUntilTheClusterHasRecovered) {
   for (const auto* words : {"kill broker-1", "advance 2s", "restart broker-1", "attack 1078"})
     run.step(words);
 
-  EXPECT_GT(run.now(), 18s);
+  EXPECT_GE(run.now(), 18s);
   EXPECT_LT(run.now(), 1min);
 }
 

@@ -59,6 +59,10 @@ rc::Gen<Value> calm_kafka_scenarios() {
     const auto brokers = *rc::gen::inRange(1, 6);
     const auto replicas = *rc::gen::inRange(1, std::min(brokers, 3) + 1);
     document.set("cluster", drawn_cluster(brokers, replicas));
+    // Few replicas may lose records, but only for a known cause.
+    document.set(
+        "expect",
+        Value::of_list({table({{"allow", Value::of_list({text("loss"), text("divergence")})}})}));
     std::vector<Value> topics;
     std::vector<Value> load;
     std::vector<Value> read;
@@ -73,7 +77,7 @@ rc::Gen<Value> calm_kafka_scenarios() {
                             {"group", text("billing")},
                             {"members", number(*rc::gen::inRange(1, 4))},
                             {"topics", Value::of_list(std::move(read))}}));
-      document.set("expect", Value::of_list({table({{"checker", text("order-per-key")}})}));
+      document.find("expect")->elements().push_back(table({{"checker", text("order-per-key")}}));
     }
     document.set("topic", Value::of_list(std::move(topics)));
     document.set("workload", Value::of_list(std::move(load)));

@@ -54,7 +54,8 @@ using Coverage = std::map<std::string, std::pair<int, int>>;
 
 void compare_with_oracle(std::uint64_t number, const scenario::Catalog& catalog,
                          Coverage& coverage) {
-  const auto text = "allow-dead-links = true\n" + careless_pipeline(number);
+  const auto text = "allow-dead-links = true\n" + careless_pipeline(number) +
+                    "\n[[expect]]\nallow = [\"loss\", \"divergence\"]\n";
   SCOPED_TRACE(format("pipeline {}; run it with --seed {}:\n{}", number, number, text));
   scenario::Problems problems("drawn.toml");
   const auto scenario = scenario::scenario_of(parse_document(text, problems).value(), catalog);

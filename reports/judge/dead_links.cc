@@ -62,13 +62,14 @@ bool is_dead(const LinkStatus& link, const RunEnd& end) {
 void judge_links(const RunReport& observed, const Bans& bans, const RunEnd& end,
                  Judgement& result) {
   const Instant now(observed.simulated);
+  const bool are_allowed = bans.allows_dead_links && !bans.forbid(Harm::outage, {});
   result.links = observed.links;
   for (auto& link : result.links) {
     if (link.state == LinkState::retrying && !still_fails(link, end, now)) link = {link.link};
     add_backlog(link, observed);
     if (link.waits_forever && !link.has_backlog) link = {link.link};  // silent for lack of work
     link.is_dead = is_dead(link, end);
-    if (bans.allows_dead_links && !bans.forbid(Harm::outage, {})) continue;
+    if (are_allowed) continue;
     if (!link.is_dead && retries_after_healing(link, end) >= 5s)
       result.doubts.push_back(
           {DoubtKind::not_checked,
@@ -79,6 +80,14 @@ void judge_links(const RunReport& observed, const Bans& bans, const RunEnd& end,
         {std::string(dead_link_checker), "", dead_link_text(link), now, {}, ""});
     if (link.fact != sim::EventId()) result.violations.back().facts.push_back(link.fact);
   }
+  if (!end.unsettled.empty() && !are_allowed && result.violations.empty())
+    result.violations.push_back(
+        {.checker = std::string(settling_checker),
+         .message =
+             format("without any fault, the platform did not settle before the workload: {}; "
+                    "with first-start = true the workload does not wait for that",
+                    end.unsettled),
+         .at = now});
 }
 
 }  // namespace logquake::report

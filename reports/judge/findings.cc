@@ -9,10 +9,16 @@ namespace {
 
 bool is_program_lag(const Anomaly& anomaly) { return anomaly.checker == "program-lag"; }
 
+/// The default rules add their violations only after the run has had its time.
+bool has_failed_check(const RunReport& report) {
+  return report.verdict == Verdict::violated &&
+         (report.violations.empty() || !report.violations.front().allow);
+}
+
 bool is_from_program(const RunReport& report, const Flow& flow, const FlowCause& cause) {
   // A `leads-to` with at-most-once passes with a loss, which is then by design.
   const bool breaks_leads_to =
-      flow.kind == "leads-to" && cause.harm == Harm::loss && report.verdict == Verdict::violated;
+      flow.kind == "leads-to" && cause.harm == Harm::loss && has_failed_check(report);
   return cause.is_program_bug() ||
          (cause.allowed_by == by_application && (flow.kind == "outside" || breaks_leads_to));
 }
@@ -81,6 +87,7 @@ Finding finding_of(const Anomaly& anomaly) {
 std::vector<Finding> findings_of(const RunReport& report) {
   // Another violation ends a run before its data has had time to arrive.
   const bool is_complete = report.verdict == Verdict::passed ||
+                           (report.verdict == Verdict::violated && !has_failed_check(report)) ||
                            std::ranges::any_of(report.links, &LinkStatus::is_dead) ||
                            (report.verdict == Verdict::unknown && !report.links.empty());
   std::vector<Finding> all;
@@ -94,7 +101,9 @@ std::vector<Finding> findings_of(const RunReport& report) {
                       cause.entry,
                       cause.why,
                       is_from_program(report, flow, cause),
-                      &flow};
+                      &flow,
+                      nullptr,
+                      &cause};
       if (finding.is_pending()) {
         const auto* end = dead_end_of(flow, report.anomalies);
         if (cause.is_upstream || !is_complete || (flow.kind == "outside" && end == nullptr))

@@ -24,6 +24,7 @@ struct Finding {
   // Exactly one of these has counted it.
   const Flow* flow = nullptr;
   const Anomaly* anomaly = nullptr;
+  const FlowCause* cause = nullptr;  // of `flow`
 
   bool is_internal() const { return anomaly != nullptr && anomaly->is_internal; }
   bool is_pending() const { return flow != nullptr && harm == Harm::outage; }

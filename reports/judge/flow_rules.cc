@@ -29,18 +29,6 @@ bool bans_cause(const Ban& ban, const Flow& flow, const FlowCause& cause) {
          (is_copy && cause.harm == Harm::loss && ban.harm == Harm::divergence);
 }
 
-std::string sentence_of_cause(const Flow& flow, const FlowCause& cause) {
-  const auto* state = cause.harm == Harm::loss         ? "lost"
-                      : cause.harm == Harm::duplicates ? "duplicated"
-                      : cause.harm == Harm::reordering ? "out of order"
-                      : cause.harm == Harm::divergence ? "stale or wrong"
-                                                       : "still pending";
-  const bool names_setting = !cause.allowed_by.empty() && cause.harm != Harm::outage;
-  return format("{} of {} from {} to {} {} {}{}: {}", grouped(cause.count),
-                counted(flow.total, flow.unit), flow.from, flow.to, cause.count == 1 ? "is" : "are",
-                state, names_setting ? format(" ({})", cause.allowed_by) : "", cause.why);
-}
-
 bool add_once(std::vector<const FlowCause*>& causes, const FlowCause& cause) {
   if (std::ranges::count(causes, &cause) > 0) return false;
   causes.push_back(&cause);
@@ -116,10 +104,23 @@ class FlowRules {
 
 }  // namespace
 
+std::string sentence_of_cause(const Flow& flow, const FlowCause& cause) {
+  const auto* state = cause.harm == Harm::loss         ? "lost"
+                      : cause.harm == Harm::duplicates ? "duplicated"
+                      : cause.harm == Harm::reordering ? "out of order"
+                      : cause.harm == Harm::divergence ? "stale or wrong"
+                                                       : "still pending";
+  const bool names_setting = !cause.allowed_by.empty() && cause.harm != Harm::outage;
+  return format("{} of {} from {} to {} {} {}{}: {}", grouped(cause.count),
+                counted(flow.total, flow.unit), flow.from, flow.to, cause.count == 1 ? "is" : "are",
+                state, names_setting ? format(" ({})", cause.allowed_by) : "", cause.why);
+}
+
 bool is_forbidden(const Bans& bans, const Flow& flow, const FlowCause& cause) {
-  return std::ranges::any_of(bans.harms, [&](const Ban& ban) {
-    return ban.matches(flow.scopes) && bans_cause(ban, flow, cause);
-  });
+  return (!cause.is_upstream && bans.fails_by_default(cause.harm, cause.entry, flow.scopes)) ||
+         std::ranges::any_of(bans.harms, [&](const Ban& ban) {
+           return ban.matches(flow.scopes) && bans_cause(ban, flow, cause);
+         });
 }
 
 void judge_flows(const RunReport& observed, const Bans& bans, const RunEnd& end,

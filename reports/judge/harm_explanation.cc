@@ -169,6 +169,10 @@ std::string violated_reason(const RunReport& report) {
   const auto harms = main_harms(report);
   if (harms.empty() || harms.front().violation == nullptr) return report.stop;
   const auto& first = harms.front();
+  if (first.violation->allow)
+    return first.kind == "outage" ? "data never arrives"
+           : first.kind == "loss" ? "data was lost"
+                                  : "a copy differs from its source";
   if (first.violation->forbidden)
     return format("this scenario forbids {}", first.kind == "outage" ? "outages" : title_of(first));
   if (first.dead_link != nullptr) return "the pipeline does not recover by itself";
@@ -206,6 +210,7 @@ std::vector<HarmExplanation> explanations_of(const RunReport& report, const Clau
       continue;
     }
     add_experiments(report, harm, told);
+    if (report.attacks_first_start) told.why += " The faults of this run attack the first start.";
     keep_name(report, told.what);
     keep_name(report, told.why);
   }

@@ -18,6 +18,7 @@ void judge_gaps(const RunReport& observed, Judgement& result) {
   };
   add("guessed", observed.covers.guessed);
   add("left out", observed.covers.left_out);
+  add("notice", observed.covers.notices);
   add("not checked", not_checked_of(observed));
 }
 
@@ -42,7 +43,9 @@ Judgement judge(const RunReport& observed, const Bans& bans, const RunEnd& end) 
   // A run that has failed already keeps its first reason.
   if (end.phase != RunEnd::Phase::cut_short && result.violations.empty())
     judge_flows(observed, bans, end, result);
+  const bool has_failed = !result.violations.empty();
   if (end.phase == RunEnd::Phase::settled) judge_links(observed, bans, end, result);
+  if (end.phase != RunEnd::Phase::cut_short && !has_failed) judge_data(observed, bans, end, result);
 
   auto doubts = std::exchange(result.doubts, {});
   if (!end.crash.empty()) {
@@ -60,6 +63,14 @@ Judgement judge(const RunReport& observed, const Bans& bans, const RunEnd& end) 
     result.is_idle =
         end.has_drawn_faults && !has_unexplained_backlog(observed) &&
         std::ranges::count(doubts, DoubtKind::no_work, &Doubt::kind) == std::ssize(doubts);
+    const auto is_harmless = [](const Doubt& each) {
+      return each.kind == DoubtKind::no_work || each.kind == DoubtKind::not_checked;
+    };
+    const auto is_empty = [](const Flow& flow) { return flow.total == 0; };
+    const auto is_drained = [](const Flow& flow) { return flow.pending == 0; };
+    result.wrote_nothing =
+        !end.has_failed_step && std::ranges::all_of(doubts, is_harmless) &&
+        std::ranges::all_of(observed.flows, end.has_unused_writer ? +is_drained : +is_empty);
     result.doubts = std::move(doubts);
   } else {
     result.stop = "the workload is done and everything has converged";
@@ -73,6 +84,7 @@ void store_judgement(Judgement judgement, RunReport& report) {
   report.violations = std::move(judgement.violations);
   report.links = std::move(judgement.links);
   report.is_idle = judgement.is_idle;
+  report.wrote_nothing = judgement.wrote_nothing;
   for (auto& doubt : judgement.doubts) {
     report.doubts.push_back(std::move(doubt.why));
     report.doubt_kinds.push_back(doubt.kind);

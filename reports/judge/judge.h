@@ -14,6 +14,7 @@ namespace logquake::report {
 /// The names under which the judge reports its own violations.
 inline constexpr std::string_view ledger_checker = "ledger";
 inline constexpr std::string_view dead_link_checker = "dead-link";
+inline constexpr std::string_view settling_checker = "settles";
 /// The runner's name for a run that has not converged.
 inline constexpr std::string_view liveness_checker = "liveness";
 
@@ -33,6 +34,10 @@ struct RunEnd {
   bool has_gone_nodes = false;  // which the scenario keeps down
   bool has_failed_program =
       false;  // which cannot run, so its data waits for no fault of the pipeline
+  std::string
+      unsettled{};  // what the platform still lacked when the wait before the workload ended
+  bool has_unused_writer = false;  // one of the scenario's writers has written nothing
+  bool has_failed_step = false;    // a step never succeeded, and one of the doubts says so
 };
 
 struct Judgement {
@@ -41,13 +46,14 @@ struct Judgement {
   std::vector<Violation> violations{};  // the checkers' first
   std::vector<Doubt> doubts{};          // only of an unknown run
   std::vector<LinkStatus> links{};
-  bool is_idle = false;  // unknown only because drawn faults left it without work
+  bool is_idle = false;        // unknown only because drawn faults left it without work
+  bool wrote_nothing = false;  // see RunReport
 };
 
 /// Reads the flows, links, anomalies, violations, deviations and coverage of `observed`.
 Judgement judge(const RunReport& observed, const Bans& bans, const RunEnd& end);
 
-/// Whether one of the bans makes these items a violation.
+/// Whether a ban or the default makes these items a violation.
 bool is_forbidden(const Bans& bans, const Flow& flow, const FlowCause& cause);
 
 void store_judgement(Judgement judgement, RunReport& report);

@@ -9,10 +9,16 @@ namespace logquake::report {
 /// that was not followed to its end are doubts.
 void judge_flows(const RunReport& observed, const Bans& bans, const RunEnd& end, Judgement& result);
 
+/// Lost or wrong data, and data that never arrives, is a violation unless an allowance covers it.
+void judge_data(const RunReport& observed, const Bans& bans, const RunEnd& end, Judgement& result);
+/// "3 of 10 rows from table a to table b are lost (sync_binlog=0): ...".
+std::string sentence_of_cause(const Flow& flow, const FlowCause& cause);
+
 /// A deviation that is a failure is a violation, and an undecided one is a doubt.
 void judge_deviations(const RunReport& observed, Judgement& result);
 
-/// A dead link is a violation, whatever its error, unless the scenario allows dead links.
+/// A dead link is a violation, whatever its error, and so is a platform that never settled, unless the
+/// scenario allows dead links.
 void judge_links(const RunReport& observed, const Bans& bans, const RunEnd& end, Judgement& result);
 
 }  // namespace logquake::report

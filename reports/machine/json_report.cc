@@ -77,6 +77,7 @@ Json violations_of(const RunReport& report) {
                    {"at_ns", nanoseconds(violation.at)},
                    {"facts", ids(violation.facts)}});
     if (!violation.detail.empty()) out.back()["detail"] = violation.detail;
+    if (violation.allow) out.back()["allow"] = *violation.allow;
     if (violation.forbidden) out.back()["forbidden"] = anomaly_as_json(*violation.forbidden);
   }
   return out;
@@ -179,8 +180,11 @@ std::string json_report(const RunReport& report) {
               {"anomalies", anomalies_of(report)},
               {"pending", report.pending},
               {"reproduce", report.replay_command}};
-  if (const auto& [files, guessed, left_out] = report.covers; !files.empty())
+  if (const auto& [files, guessed, left_out, notices] = report.covers; !files.empty()) {
     out["covers"] = {{"files", files}, {"guessed", guessed}, {"left_out", left_out}};
+    if (!notices.empty()) out["covers"]["notices"] = notices;
+  }
+  if (report.attacks_first_start) out["first_start"] = true;
   for (const auto kind : report.doubt_kinds) out["doubt_kinds"].push_back(name_of(kind));
   for (const auto& link : report.links) out["links"].push_back(link_as_json(link));
   for (const auto& cause : diagnoses_of(report))

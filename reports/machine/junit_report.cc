@@ -105,7 +105,7 @@ Suite suite_of(const ScenarioSummary& scenario) {
     suite.cases +=
         format("    <testcase{}{}{}>\n      <system-out>{}</system-out>\n    </testcase>\n",
                attribute("name", scenario.covers.has_gaps()
-                                     ? "covers a pipeline with guessed or left-out parts"
+                                     ? "covers a pipeline with guesses, left-out parts or notices"
                                      : "covers the scenario as written"),
                attribute("classname", scenario.name), attribute("time", "0.000"),
                xml_escaped(joined(lines, "\n")));

@@ -76,7 +76,7 @@ constexpr std::string_view result_schema = R"json({
       "properties": {"verdict": {"type": "string"}, "fingerprint": {"type": "string"},
         "other_scenario": {"type": "boolean"}, "message": {"type": "string"}}},
     "covers": {"type": "object", "required": ["files", "guessed", "left_out"],
-      "description": "lists of texts: the files that the result rests on, what was guessed, and what was left out"},
+      "description": "lists of texts: the files that the result rests on, what was guessed, what was left out, and optionally `notices` on what the user asked for and did not get"},
     "pipeline": {"type": "object", "required": ["parts", "arrows"],
       "description": "topics, tables, queues and their clients, with the settings that decide delivery and their origins"},
     "programs": {"type": "array", "description": "what the requests of each [[program]] showed", "items": {
@@ -113,7 +113,9 @@ constexpr std::string_view result_schema = R"json({
         "checker": {"type": "string"}, "clause": {"type": "string"}, "message": {"type": "string"},
         "at_ns": {"type": "integer"},
         "facts": {"type": "array", "items": {"type": "integer"}, "description": "ids in trace.jsonl"},
-        "detail": {"type": "string", "description": "optional preformatted text"}}}},
+        "detail": {"type": "string", "description": "optional preformatted text"},
+        "allow": {"type": "string", "description": "the value for --allow, if the harm fails by default"}}}},
+    "first_start": {"type": "boolean", "description": "the faults did not wait for a settled platform"},
     "anomalies": {"type": "array", "items": {
       "type": "object", "required": ["checker", "clause", "message", "count"],
       "properties": {

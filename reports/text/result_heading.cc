@@ -7,6 +7,7 @@
 #include "reports/outcome.h"
 #include "reports/plain_text.h"
 #include "reports/unrun_code.h"
+#include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 
@@ -16,6 +17,17 @@ namespace {
 Colour colour_of(const RunReport& report) {
   if (report.verdict == Verdict::unknown || has_passed_with_harm(report)) return Colour::yellow;
   return report.verdict == Verdict::passed ? Colour::green : Colour::red;
+}
+
+std::string allowance_text(const RunReport& report) {
+  std::vector<std::string> values;
+  for (const auto& each : report.violations) {
+    if (each.allow && !each.allow->empty() && !contains(values, *each.allow))
+      values.push_back(*each.allow);
+  }
+  if (values.empty()) return {};
+  return format(R"(If this is intended, pass --allow {} or write allow = ["{}"] in an [[expect]].)",
+                joined(values, ","), joined(values, R"(", ")"));
 }
 
 std::string title_lines(const RunReport& report, const TextOptions& options, HeadingRoom room) {
@@ -69,6 +81,7 @@ std::string result_heading(const RunReport& report, const TextOptions& options, 
     add("    Why: ", each.why);
     add("    Fix: ", each.action);
   }
+  add("  ", allowance_text(report));
   const auto width = std::max<std::size_t>(options.columns, 40) - 2;
   for (const auto& line : covers_lines(report.covers, options.is_full        ? SIZE_MAX
                                                       : explanations.empty() ? 2 * width - 10

@@ -130,6 +130,9 @@ class AlternativeList {
                    each.section->table->find(setting.name) != nullptr;
           });
       const bool is_written = written != levels.rend();
+      if (!is_written && !levels.back().section->text_key.empty() &&
+          !levels.back().section->can_set(setting.name))
+        continue;
       const auto ids = unique_ids(pipeline_, setting);
       const auto rank = ids.empty() ? rank_of(setting, is_written, decisive) : Rank::decisive;
       const auto values = is_time_zone(setting) ? other_time_zones(pipeline_, setting)

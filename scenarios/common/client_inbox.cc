@@ -49,12 +49,18 @@ ClientTurns::~ClientTurns() {
 }
 
 void ClientTurns::begin() {
+  if (pace_.after > Duration::zero()) await_release();
   if (inbox_ == nullptr) return rest(node_, progress_, pace_.after);
   next_due_ = node_.now() + pace_.after;
 }
 
+void ClientTurns::await_release() {
+  while (progress_.is_held) node_.sleep_for(100ms);
+}
+
 bool ClientTurns::next(const std::function<void()>& on_idle) {
-  while (inbox_ != nullptr && !progress_.is_stopped) {
+  if (own_rounds_ > 0) await_release();
+  while (inbox_ != nullptr && !progress_.is_stopped && !progress_.is_held) {
     if (!inbox_->tasks_.empty()) {
       task_ = std::move(inbox_->tasks_.front());
       inbox_->tasks_.pop_front();

@@ -82,6 +82,7 @@ class ClientTurns {
   void end_round();
 
  private:
+  void await_release();
   bool has_rounds_left() const { return pace_.count == 0 || own_rounds_ < pace_.count; }
 
   sim::Node& node_;

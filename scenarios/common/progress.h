@@ -34,6 +34,8 @@ struct Progress {
   std::string transactional_id{};        // of its producer
   LoadPart unserved{};                   // statements that a healthy server would have executed
   std::shared_ptr<ClientInbox> inbox{};  // null unless the run is stepped
+  bool is_held =
+      false;  // set from outside: the client waits after its first round, or before `after`
 
   void count(const std::string& part, bool is_done) {
     auto& tally = parts[part];

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "importers/client_libraries.h"
 #include "importers/edits/setting_edits.h"
+#include "importers/safe_values.h"
 #include "models/connect/plugins/connector_text.h"
 #include "models/connect/plugins/connector_validation.h"
 #include "models/database/server/option_lines.h"
@@ -115,12 +117,25 @@ std::int64_t Section::number(std::string_view name, std::int64_t otherwise) cons
   return whole_number_value(settings.value(name)).value_or(otherwise);
 }
 
+bool Section::can_set(const std::string& name) const {
+  if (table == nullptr || key("library").empty() || has(name)) return true;
+  const auto library = config::client_library(key("library"));
+  return !library || library->has_setting(name);
+}
+
 void Section::set(Remedy& remedy, const std::string& name, const std::string& wanted) const {
+  if (!can_set(name)) {
+    remedy.note = format(
+        "{} has no setting like {}={}, so that needs a change of your code or another library.",
+        key("library"), name, wanted);
+    return;
+  }
   if (value(name) == lower_case(text_key == "postgresql_conf" ? plain_conf_value(wanted) : wanted))
     return;
   SettingChange change{format("{}.{}/{}={}", path, text_key, name, wanted),
                        format("{}={}", name, wanted), owner, settings.value(name)};
   spell(change, *this, name, wanted);
+  change.price = config::price_of_value(name, wanted);
   add_change(remedy, std::move(change));
 }
 

@@ -28,6 +28,8 @@ struct Section {
   std::string value(std::string_view name, std::string_view otherwise = {}) const;
   std::int64_t number(std::string_view name, std::int64_t otherwise) const;
 
+  /// False if the table names a client library that is not known to have the setting.
+  bool can_set(const std::string& name) const;
   /// Both add a change to the remedy, unless the value is there already.
   void set(Remedy& remedy, const std::string& name, const std::string& wanted) const;
   void set_key(Remedy& remedy, const std::string& name, const std::string& toml) const;

@@ -17,6 +17,8 @@ class StoreWorld : public World {
   /// Whether the operator waits for is_ready() before posting connectors, as for replicas.
   virtual bool delays_connectors() const = 0;
   virtual Loads clients() const { return {}; }
+  /// Lets the clients write their first round before start_load(). Called at most once.
+  virtual void write_first_round() {}
   /// Of `dependent`, the connectors' pending work, and of its own: what waits for a server that
   /// never recovers.
   virtual std::vector<Hopeless> dead_ends(const std::vector<Pending>& /*dependent*/) const {

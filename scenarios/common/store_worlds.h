@@ -24,6 +24,9 @@ class StoreWorlds : public CompositeWorld {
   bool delays_connectors() const {
     return std::ranges::any_of(stores_, &StoreWorld::delays_connectors);
   }
+  void write_first_round() {
+    for (const auto& store : stores_) store->write_first_round();
+  }
   Loads clients() const {
     Loads all;
     for (const auto& store : stores_) std::ranges::move(store->clients(), std::back_inserter(all));

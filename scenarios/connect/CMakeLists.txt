@@ -63,6 +63,7 @@ logquake_library(connect_system
     views/query_rows.cc
     views/repeat_causes.cc
     views/rereads.cc
+    views/first_offsets.cc
     views/row_copies.cc
     views/row_images.cc
     views/row_tracker.cc

@@ -226,7 +226,7 @@ std::vector<ExcuseCase> connect_cases() {
        {polled("datetime(6)", "'2024-03-01 12:00:00.123456'")},
        arriving_as<other_moment>()},
       {"jdbc.no-socket-timeout",
-       {"users-table-to-replica", 55002765},
+       {"users-table-to-replica", 55002765, {"first-start=true"}},
        run_with({}, "jdbc-source.reads-nothing")},
 
       {"cdc.lost-position",

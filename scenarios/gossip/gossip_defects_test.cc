@@ -168,7 +168,7 @@ checker = "rumours-reach-all"
     return run(*scenario, {.seed = 1}).report;
   };
 
-  const auto excused = report_of({});
+  const auto excused = report_of({"expect.+.allow=loss"});
   EXPECT_EQ(excused.verdict, report::Verdict::passed) << excused.stop;
   Clauses clauses;
   for (const auto& anomaly : excused.anomalies) clauses.insert(anomaly.clause);

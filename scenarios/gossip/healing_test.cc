@@ -99,7 +99,8 @@ TEST(Healing, SaysWhatIsBeyondRecovery) {
     lonely += std::string("[[fault]]\nat = \"0s\"\nsilent_drop = { from = \"gossip-2\", to = \"") +
               other + "\" }\n";
   }
-  const auto report = report_of(lonely + "[healing]\ngone = [\"gossip-2\"]\n", 1);
+  const auto report =
+      report_of(lonely + "[healing]\ngone = [\"gossip-2\"]\n[[expect]]\nallow = \"loss\"\n", 1);
 
   ASSERT_EQ(report.verdict, Verdict::passed) << report.stop;
   ASSERT_FALSE(report.pending.empty());

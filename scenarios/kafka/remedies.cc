@@ -156,7 +156,7 @@ class KafkaRemedies {
     for (const auto& producer : clients("producer")) {
       auto& remedy = next();
       producer.set(remedy, "enable.idempotence", "true");
-      allow_idempotence(remedy, producer);
+      if (producer.library().has_idempotence) allow_idempotence(remedy, producer);
     }
   }
 

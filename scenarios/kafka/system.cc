@@ -134,6 +134,9 @@ std::vector<Choice> cluster_keys() {
         file_key("zoo_cfg",
                  "zoo.cfg, the same for each server; its `server.N` lines only set the number of "
                  "servers"),
+        boolean_key("ephemeral_storage", false,
+                    "whether a broker loses its disk when it loses power, as a pod without a "
+                    "persistent volume does when it is deleted"),
         boolean_key("as_bytes", false,
                     "whether requests and responses are serialised in Kafka's wire protocol; the "
                     "run is the same, but slower"),

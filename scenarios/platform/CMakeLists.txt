@@ -21,6 +21,7 @@ logquake_library(platform
     steps/administrator_steps.cc
     steps/client_steps.cc
     steps/console_steps.cc
+    steps/sql_session.cc
     steps/platform_state_view.cc
     swarm_targets.cc
     system.cc
@@ -46,6 +47,7 @@ logquake_library(platform
     world/dead_ends.cc
     world/idle_load.cc
     world/kafka_world.cc
+    world/warm_up.cc
     world/platform_world.cc
     world/step_dispatch.cc
   PUBLIC logquake::connect_system

@@ -41,7 +41,11 @@ class AimedFaults : public ::testing::Test {
     int harmed = 0;
     for (std::uint64_t seed = 1; seed <= 20 && harmed < 3; ++seed) {
       const auto report = run(scenario, {.seed = seed}).report;
-      EXPECT_EQ(report.verdict, report::Verdict::passed) << report.name;
+      const auto has_lost = [](const auto& flow) { return flow.lost > 0; };
+      EXPECT_EQ(report.verdict, std::ranges::any_of(report.flows, has_lost)
+                                    ? report::Verdict::violated
+                                    : report::Verdict::passed)
+          << report.name;
       const auto is_harmed = [](const auto& flow) { return flow.lost + flow.duplicated > 0; };
       if (std::ranges::any_of(report.flows, is_harmed)) ++harmed;
     }

@@ -216,6 +216,7 @@ version = "4.3"
 at = "1s"
 invoke = { action = "fail-requests", argument = "Produce drop=connection topic=orders" }
 [[expect]]
+allow = "loss"
 forbid = ")" + harm + "\"\n"),
                     ObservedKafka(), {.runs = 1});
   };

@@ -82,7 +82,7 @@ TEST(ZookeeperBars, HoldWhatWentWithADisk) {  // Z-ST-7
   };
 
   for (std::uint64_t seed = 1; seed <= 5; ++seed) {
-    const auto excused = report_with({}, seed);
+    const auto excused = report_with({"expect.+.allow=zookeeper.lost-disk"}, seed);
     EXPECT_EQ(excused.verdict, report::Verdict::passed) << seed << ": " << excused.stop;
     EXPECT_TRUE(std::any_of(excused.anomalies.begin(), excused.anomalies.end(),
                             [](const auto& anomaly) { return anomaly.clause == "Z-ST-7"; }));

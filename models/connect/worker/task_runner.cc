@@ -119,7 +119,8 @@ Status TaskRunner::run_source(TaskInstance& instance, const ConnectorPlugin& plu
           .value_converter = std::move(converters->value),
           .transforms = std::move(transforms).value(),
           .errors = ErrorSettings::of(clients.connector),
-          .exactly_once = exactly_once},
+          .exactly_once = exactly_once,
+          .new_sources = environment_.new_sources},
       control_of(instance, ConnectorType::source), offsets_);
   instance.cancel = [&task] { task->cancel(); };
   const Status status = task->run();

@@ -27,7 +27,8 @@ WorkerEnvironment environment_of(sim::Node& node, const WorkerSettings& settings
           .worker_id = std::move(id),
           .is_one_of_several = settings.is_one_of_several,
           .standalone_connectors = settings.standalone_connectors,
-          .fencing_timeout_ms = settings.fencing_timeout_ms};
+          .fencing_timeout_ms = settings.fencing_timeout_ms,
+          .new_sources = settings.new_sources};
 }
 
 }  // namespace

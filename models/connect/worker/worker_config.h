@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -93,6 +94,9 @@ struct WorkerSettings {
   bool is_one_of_several = false;
   /// While the worker runs, it keeps here what stops it in order, as SIGTERM does. May be null.
   std::shared_ptr<std::function<void()>> stop_switch{};
+  /// The source connectors that store their offsets after each poll, and not only after
+  /// offset.flush.interval.ms. A run uses this to settle quickly. May be null.
+  std::shared_ptr<const std::set<std::string>> new_sources{};
   /// Of a standalone worker: what it creates at each start, as bodies of POST /connectors.
   std::optional<std::vector<std::string>> standalone_connectors{};
   /// The transaction timeout of zombie fencing, and so the time that the coordinator waits for replication. Kafka 3.7.0 sends 1 ms, which slow followers miss (KAFKA-16047).

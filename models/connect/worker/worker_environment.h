@@ -23,6 +23,7 @@ struct WorkerEnvironment {
   bool is_one_of_several = false;
   std::optional<std::vector<std::string>> standalone_connectors{};
   std::int32_t fencing_timeout_ms = 1;
+  std::shared_ptr<const std::set<std::string>> new_sources{};
 };
 
 }  // namespace logquake::connect

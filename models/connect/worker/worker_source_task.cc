@@ -110,6 +110,9 @@ void WorkerSourceTask::cancel() {
 Status WorkerSourceTask::execute(SourceTask& task) {
   while (!control_.stop.raised()) {
     update_committable();
+    if (!shared_->committable.empty() && !settings_.exactly_once && settings_.new_sources &&
+        settings_.new_sources->contains(settings_.id.connector))
+      commit_offsets(task);
     if (reported_paused_ != control_.paused) {
       reported_paused_ = control_.paused;
       control_.on_pause_or_resume(reported_paused_);

@@ -53,6 +53,7 @@ class WorkerSourceTask {
     TransformChain transforms{};
     ErrorSettings errors{};
     std::optional<ExactlyOnce> exactly_once{};
+    std::shared_ptr<const std::set<std::string>> new_sources{};  // see WorkerConfig
   };
   WorkerSourceTask(sim::Node& node, Settings settings, TaskControl control, OffsetStore& offsets);
 

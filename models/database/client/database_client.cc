@@ -66,6 +66,7 @@ LOGQUAKE_HOT SqlResult<ResultSet> DatabaseClient::execute(std::string_view sql,
   if (!reply) return reply.error();
   const auto* answer = reply->as<Answer>();
   LOGQUAKE_CHECK(answer != nullptr, "a database server answers a query with an answer");
+  in_transaction_ = answer->in_transaction;
   if (answer->error) return *answer->error;
   return answer->result;
 }

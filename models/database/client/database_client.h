@@ -72,6 +72,8 @@ class DatabaseClient {
 
   /// Whether the server answers within `timeout` (JDBC: isValid).
   bool is_valid(Duration timeout);
+  /// As the server's last answer says.
+  bool in_transaction() const { return in_transaction_; }
   bool is_postgres() const { return is_postgres_; }
   bool is_open() const { return connection_.is_open(); }
   /// Never blocks; an open transaction is rolled back by the server.
@@ -90,6 +92,7 @@ class DatabaseClient {
   Duration socket_timeout_;
   std::uint32_t connection_id_ = 0;
   bool is_postgres_ = false;
+  bool in_transaction_ = false;
 };
 
 }  // namespace logquake::database

@@ -135,7 +135,7 @@ SqlResult<CreatedSlot> ReplicationSlots::create_logical(Backend& backend,
   if (engine_.storage().is_standby) return unsupported("logical decoding on a standby");
   if (request.failover && engine_.major_version() < 17)
     return sql_error("42601", "unrecognized option: failover", "It needs PostgreSQL 17.");
-  if (request.failover && request.is_temporary)
+  if (request.failover && request.is_indirect)
     return sql_error("0A000", "cannot enable failover for a temporary replication slot");
   if (backend.state().writing != nullptr)
     return sql_error(
@@ -150,7 +150,7 @@ SqlResult<CreatedSlot> ReplicationSlots::create_logical(Backend& backend,
                          .database = backend.login().database,
                          .active_pid = backend.login().pid,
                          .failover = request.failover,
-                         .is_temporary = request.is_temporary});
+                         .is_indirect = request.is_indirect});
   if (!slot) return slot.error();
   auto created = find_consistent_point(backend, **slot);
   if (created && (*slot)->is_lost) created = terminated_error();
@@ -208,7 +208,7 @@ SqlResult<SlotPointer> ReplicationSlots::acquire_logical(const std::string& name
 }
 
 void ReplicationSlots::release(ReplicationSlot& slot) {
-  if (!slot.is_temporary) slot.active_pid = 0;
+  if (!slot.is_indirect) slot.active_pid = 0;
   engine_.notify();
 }
 
@@ -221,7 +221,7 @@ SqlStatus ReplicationSlots::drop(const std::string& name, std::uint32_t pid) {
 
 void ReplicationSlots::drop_temporary(std::uint32_t pid) {
   for (const SlotPointer& slot : std::vector(slots_)) {
-    if (slot->is_temporary && slot->active_pid == pid) erase(slot);
+    if (slot->is_indirect && slot->active_pid == pid) erase(slot);
   }
 }
 
@@ -234,7 +234,7 @@ void ReplicationSlots::erase(const SlotPointer& slot) {
 
 Status ReplicationSlots::store(const SlotPointer& slot) {
   const ExclusiveSection storing(engine_, is_storing_);
-  if (slot->is_temporary || slot->is_being_created || find(slot->name) != slot) return {};
+  if (slot->is_indirect || slot->is_being_created || find(slot->name) != slot) return {};
   const SlotState state = *slot;
   slot->is_dirty = false;
   Status stored = files_.store("pg_replslot/" + state.name, view_of(packed(state)), [&] {
@@ -318,7 +318,7 @@ std::optional<std::string> ReplicationSlots::wal_status(const SlotState& slot) c
   return slot.restart_lsn < usual ? "extended" : "reserved";
 }
 
-bool ReplicationSlots::synchronize(const std::vector<SlotState>& remote) {
+bool ReplicationSlots::synchronize(const std::vector<SlotState>& remote, bool are_old) {
   for (const SlotPointer& copy : std::vector(slots_)) {
     const auto original = std::ranges::find(remote, copy->name, &SlotState::name);
     if (copy->is_synced &&
@@ -329,12 +329,12 @@ bool ReplicationSlots::synchronize(const std::vector<SlotState>& remote) {
   for (const SlotState& original : remote) {
     if (original.failover && original.confirmed_flush_lsn != 0 &&
         original.confirmed_flush_lsn <= wal_.flushed)
-      has_changed |= synchronize_one(original);
+      has_changed |= synchronize_one(original, are_old);
   }
   return has_changed;
 }
 
-bool ReplicationSlots::synchronize_one(const SlotState& remote) {
+bool ReplicationSlots::synchronize_one(const SlotState& remote, bool is_old) {
   SlotPointer copy = find(remote.name);
   const bool is_new = copy == nullptr;
   if (is_new && !remote.is_lost) {
@@ -348,7 +348,7 @@ bool ReplicationSlots::synchronize_one(const SlotState& remote) {
                           .restart_lsn = earliest,
                           .failover = true,
                           .is_synced = true,
-                          .is_temporary = true}))
+                          .is_indirect = true}))
       copy = *added;
   }
   if (!copy || !copy->is_synced || copy->is_lost) return false;
@@ -356,6 +356,7 @@ bool ReplicationSlots::synchronize_one(const SlotState& remote) {
     invalidate(copy);
     return true;
   }
+  if (is_old && copy->is_indirect) copy->restart_lsn = remote.restart_lsn;
   if (remote.restart_lsn < copy->restart_lsn ||
       remote.confirmed_flush_lsn < copy->confirmed_flush_lsn)
     return is_new;
@@ -364,7 +365,7 @@ bool ReplicationSlots::synchronize_one(const SlotState& remote) {
     return false;
   copy->restart_lsn = remote.restart_lsn;
   copy->confirmed_flush_lsn = remote.confirmed_flush_lsn;
-  if (std::exchange(copy->is_temporary, false)) return persist(copy).ok();
+  if (std::exchange(copy->is_indirect, false)) return persist(copy).ok();
   engine_.record(SlotMoved{copy->name, copy->restart_lsn, copy->confirmed_flush_lsn, ""});
   return store(copy).ok();
 }

@@ -39,7 +39,8 @@ class ReplicationSlots {
   /// A reader has flushed up to `lsn`, and the server has read up to `read`.
   void confirm(const SlotPointer& slot, Lsn lsn, Lsn read, const std::string& host);
   /// On a standby: follows the primary's failover slots. Whether any copy changed.
-  bool synchronize(const std::vector<SlotState>& remote);
+  /// With `are_old`, no copy has to wait for its original to advance.
+  bool synchronize(const std::vector<SlotState>& remote, bool are_old);
 
   Status store_all(bool only_dirty);
   /// Invalidates the slots beyond max_slot_wal_keep_size, and returns where the WAL may then begin.
@@ -56,7 +57,7 @@ class ReplicationSlots {
   Status store(const SlotPointer& slot);
   void erase(const SlotPointer& slot);
   void invalidate(const SlotPointer& slot);
-  bool synchronize_one(const SlotState& remote);
+  bool synchronize_one(const SlotState& remote, bool is_old);
   /// By max_slot_wal_keep_size and wal_keep_size; 0 without a limit.
   Lsn oldest_reserved() const;
 

@@ -76,7 +76,7 @@ Rows create_logical_slot(const Call& call) {
 
 Rows create_physical_slot(const Call& call) {
   const auto created = call.server.slots.create_physical(
-      {.name = call.text(0), .active_pid = call.backend.login().pid, .is_temporary = call.flag(2)},
+      {.name = call.text(0), .active_pid = call.backend.login().pid, .is_indirect = call.flag(2)},
       call.flag(1));
   return created ? row({call.text(0), position(*created)}) : created.error();
 }
@@ -159,7 +159,7 @@ Rows slots_view(const Call& call) {
     const Lsn lost_at = call.wal.segment_start(slot.restart_lsn) + call.wal.segment_start(limit) +
                         call.wal.segment_size;
     rows.push_back({slot.name, nonempty(slot.plugin), slot.is_logical() ? "logical" : "physical",
-                    nonempty(slot.database), truth(slot.is_temporary), truth(slot.active_pid != 0),
+                    nonempty(slot.database), truth(slot.is_indirect), truth(slot.active_pid != 0),
                     nonzero(slot.active_pid), position(slot.restart_lsn),
                     position(slot.confirmed_flush_lsn), call.server.slots.wal_status(slot),
                     nonzero(limit < 0 || slot.restart_lsn == 0 ? 0 : lost_at - call.wal.written),

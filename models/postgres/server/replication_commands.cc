@@ -117,7 +117,7 @@ class ReplicationParser {
   void create() {
     command_.kind = Kind::create;
     command_.slot.name = name("a slot's name");
-    command_.slot.is_temporary = take("TEMPORARY");
+    command_.slot.is_indirect = take("TEMPORARY");
     if (take("PHYSICAL")) refuse_physical();
     if (!take("LOGICAL")) expected("LOGICAL");
     command_.slot.plugin = name("an output plugin");

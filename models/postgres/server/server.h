@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -40,6 +41,9 @@ struct ServerSettings {
   std::int64_t disk_size = 0;
   bool has_decoderbufs = false;
   Primary primary{};
+  /// While this is true, a standby keeps its copy of a failover slot at once, as if the slot had
+  /// been advancing for long (PG-REP-6). May be null.
+  std::shared_ptr<const bool> is_warming_up{};
 };
 
 /// Adds the settings of a postgresql.conf to `settings.conf`; set `major_version` first. The last

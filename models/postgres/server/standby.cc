@@ -165,8 +165,9 @@ SqlResult<bool> Standby::synchronize_slots() {
     return sql_error("55000", "could not connect to the primary server: " + remote.error().message);
   const ExclusiveSection copying(engine_, is_copying_slots_);
   // Positions on another timeline mean nothing here.
+  const auto& is_warming_up = instance_.settings.is_warming_up;
   return !is_promoting_ && remote->timeline == wal_.timeline() &&
-         instance_.slots.synchronize(remote->slots);
+         instance_.slots.synchronize(remote->slots, is_warming_up && *is_warming_up);
 }
 
 void Standby::request_promotion() {

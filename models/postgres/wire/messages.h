@@ -121,8 +121,8 @@ struct CreateSlot {
   std::string name{};
   std::string plugin = "pgoutput";
   bool failover = false;
-  bool is_temporary = false;
-  LOGQUAKE_FIELDS(name, plugin, failover, is_temporary);
+  bool is_indirect = false;
+  LOGQUAKE_FIELDS(name, plugin, failover, is_indirect);
 };
 struct CreatedSlot {
   Lsn consistent_point = 0;

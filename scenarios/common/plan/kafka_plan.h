@@ -86,6 +86,8 @@ struct KafkaPlan {
   bool is_taken_over(const std::string& connector) const {
     return halted.contains(connector) || operations.steered.contains(connector);
   }
+  bool has_ephemeral_storage = false;  // of the brokers
+  bool has_former_defaults = false;    // see stored_defaults.h
 };
 
 }  // namespace logquake::scenario

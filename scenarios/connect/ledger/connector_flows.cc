@@ -33,9 +33,17 @@ ConnectorFlows::ConnectorFlows(Connectors& connectors, const Topics& topics, Rea
   }
   for (const auto& capture : captures_) {
     for (const auto& [name, sink] : connectors.all()) {
-      if (sink.placed.is_source() || !capture.topic() || !sink.placed.reads(*capture.topic()))
-        continue;
-      auto table = sink.placed.table_of(*capture.topic());
+      if (sink.placed.is_source() || !capture.topic()) continue;
+      const auto table_by = [&topic = *capture.topic()](const PlacedConnector& placed) {
+        return placed.reads(topic) ? placed.table_of(topic) : "";
+      };
+      auto table = table_by(sink.placed);
+      if (auto first = sink.declared ? table_by(*sink.declared) : "";
+          !first.empty() && first != table) {
+        const auto& reader = connectors.reader_of(sink, *capture.topic());
+        routes_.push_back({capture, sink, reader, std::move(first), &reader});
+        routes_.back().is_abandoned = true;
+      }
       if (table.empty()) continue;
       if (sink.outside) {
         routes_.push_back({capture, sink, *sink.outside->commits, std::move(table)});

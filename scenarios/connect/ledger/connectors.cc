@@ -113,6 +113,8 @@ void Connectors::configure(const connect::ConnectorConfigured& fact, sim::EventI
   const auto config = connect::config_as_read(fact.config);
   if (connector.placed.config == config) return;  // each worker reads it
   if (!connector.placed.config.empty()) connector.reconfigured = id;
+  if (!connector.placed.config.empty() && !connector.declared)
+    connector.declared = connector.placed;
   connector.placed.name = fact.connector;
   connector.placed.config = config;
   connector.placed.locate(cluster_.settings());

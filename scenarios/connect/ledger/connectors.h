@@ -106,6 +106,7 @@ struct Connector {
   bool has_ignored_offset =
       false;  // a task started before its stored offset, and nothing explains it
   // Of a sink.
+  std::optional<PlacedConnector> declared;  // its first settings, once they have changed
   std::optional<Instant> first_put;
   std::set<std::string> tables_with_other_keys;  // in which an upsert changed another row
   /// The offsets of puts that were retried, by partition. The first attempt may have been committed.

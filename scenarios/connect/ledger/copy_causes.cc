@@ -87,6 +87,10 @@ Outcome CopyCauses::why_different(const std::string& key, const KeyHistory& hist
   // The copy has what the source lost afterwards; nothing will take that back.
   if (history.lost_commit) return *history.lost_commit;
   if (traces.empty()) return {Column::stale, causes::none, "the source never had these rows"};
+  if (route_.is_abandoned && end_.has_settled)
+    return {Column::lost, causes::reconfiguration,
+            format("{} no longer writes them to {}", sink_.placed.name, route_.table),
+            sink_.reconfigured};
   const auto& last = traces.back();
   const auto undeleted = [&](const Outcome& outcome) {
     if (is_live || outcome.column != Column::removed) return outcome;

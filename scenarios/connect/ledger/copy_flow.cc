@@ -94,6 +94,12 @@ std::string index_copies(const TableComparison& tables, const TableContents& tar
   return {};
 }
 
+/// Whether a row may be missing from a copy, or be old there, because its last record was dropped so.
+bool is_intended(const AllowedBy& drop) {
+  return drop.is(excuses::source_filter) || drop.is(excuses::sink_filter) ||
+         drop.is(excuses::dead_letter) || drop.is(causes::compaction);
+}
+
 class Comparison {
  public:
   Comparison(const CopyRoute& route, const EndState& end)
@@ -273,7 +279,8 @@ class Comparison {
     }
     auto outcome = causes_.why_different(key, history, compared.row != nullptr);
     outcome.is_upstream = false;  // earlier flows count records, not rows
-    if (outcome.column == Column::lost || outcome.column == Column::stale)
+    if (outcome.column == Column::lost || outcome.column == Column::stale ||
+        (outcome.column == Column::removed && !is_intended(outcome.allowed_by)))
       outcome.column = rows.empty() ? Column::lost : Column::stale;
     return outcome;
   }

@@ -18,6 +18,7 @@ struct CopyRoute {
   const TopicReader* fetches = nullptr;  // the same reader; null if only its commits are seen
   bool has_other_sources = false;        // sinks write other records to that table too
   bool has_clients = false;              // which may write to it with SQL
+  bool is_abandoned = false;  // the sink was declared so, but now reads or writes elsewhere
 };
 
 /// A key of which the target does not have exactly the source's row.

@@ -105,7 +105,8 @@ std::vector<TypedCommand> read_commands(const PlacedText& text, const std::strin
                           logquake::joined(Cluster(cluster).connect_nodes()), call.host)));
         } else {
           text.add_notice(problems, command.offset,
-                          told(format("{} is mapped to connect-1", call.host)));
+                          told(format("{} is mapped to connect-1", call.host)),
+                          {.is_informative = true});
         }
       }
       continue;
@@ -121,7 +122,8 @@ std::vector<TypedCommand> read_commands(const PlacedText& text, const std::strin
       const auto& [named, offset] = command.words[at];
       if (!names_servers(command.words[at - 1].text) || servers_named(cluster, named)) continue;
       text.add_notice(problems, offset,
-                      told(format("{} is mapped to this scenario's brokers", named)));
+                      told(format("{} is mapped to this scenario's brokers", named)),
+                      {.is_informative = true});
     }
   }
   if (read.commands.empty() && read.problems.empty() && !text.text.empty())

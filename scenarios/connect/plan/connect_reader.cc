@@ -108,6 +108,11 @@ std::string read_debezium(const Value& document, TableReader& table, bool is_rea
       release != nullptr && (is_real || !table.has("debezium")) &&
       connect::parse_debezium_version(release->text()))
     return release->text();
+  if (!is_real && table.has("debezium_release"))
+    table.problems().notice(
+        table.place_of("debezium_release"),
+        format(R"(connect.debezium_release needs runtime = "real"; the model of Debezium {} runs)",
+               version));
   return is_real && !table.has("plugins") ? connect::newest_debezium : version;
 }
 

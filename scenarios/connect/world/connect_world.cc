@@ -49,12 +49,14 @@ ConnectWorld::ConnectWorld(sim::Simulation& simulation, const KafkaPlan& plan,
   for (const auto& route : plan.routes)
     rows_.push_back(shared_rows(route).fed_by(simulation.trace()));
   for (const auto& capture : captures_of(plan, connectors)) {
+    first_offsets_->add(capture.connector, capture.settings.snapshot_mode != "initial_only");
     if (capture.settings.is_postgres()) {
       wal_connectors_.push_back(capture.connector);
     } else {
       captures_.push_back(shared_changes(capture).fed_by(simulation.trace()));
     }
   }
+  if (!wal_connectors_.empty() || !captures_.empty()) listening(simulation, first_offsets_);
   if (!wal_connectors_.empty()) wal_ = shared_wal_captures(plan.cluster).fed_by(simulation.trace());
   add_roles();
 }
@@ -80,6 +82,16 @@ void ConnectWorld::add_roles() {
     }
     return nodes;
   });
+}
+
+std::vector<Pending> ConnectWorld::warm_up() {
+  first_offsets_->hurry();
+  auto missing = pending();
+  for (auto& each : first_offsets_->pending()) {
+    if (const auto obstacle = obstacles_->of_named(each.subject)) each.why = obstacle->why;
+    missing.push_back(std::move(each));
+  }
+  return missing;
 }
 
 void ConnectWorld::healed(const std::set<std::string>& gone) {

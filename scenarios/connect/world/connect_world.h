@@ -15,6 +15,7 @@
 #include "scenarios/connect/plan/planned_connectors.h"
 #include "scenarios/connect/views/captured_changes.h"
 #include "scenarios/connect/views/copy_work.h"
+#include "scenarios/connect/views/first_offsets.h"
 #include "scenarios/connect/views/obstacles.h"
 #include "scenarios/connect/views/row_tracker.h"
 #include "scenarios/connect/views/sink_pace.h"
@@ -38,6 +39,8 @@ class ConnectWorld : public World {
   ConnectWorld(sim::Simulation& simulation, const KafkaPlan& plan,
                const PlannedConnectors& connectors, const ClusterWorld& cluster);
 
+  /// Waits for the workers, the snapshots with their copies, and the sources' first offsets.
+  std::vector<Pending> warm_up() override;
   void start_load() override { terminals_.start(simulation_); }
   bool load_done() const override { return are_finished(terminals()); }
   void stop_load() override { stop(terminals()); }
@@ -70,6 +73,7 @@ class ConnectWorld : public World {
   void repair(sim::Node& terminal) const;
 
   const Loads& terminals() const { return terminals_.progress(); }
+  const FirstOffsets& first_offsets() const { return *first_offsets_; }
   const Obstacles& obstacles() const { return *obstacles_; }
   const CopyWork& copies() const { return *copies_; }
   const auto& rows() const { return rows_; }
@@ -91,6 +95,7 @@ class ConnectWorld : public World {
   std::shared_ptr<WorkerShares> assignments_ = std::make_shared<WorkerShares>();
   std::shared_ptr<SourceRestarts> source_restarts_ = std::make_shared<SourceRestarts>();
   int workers_left_ = plan_.cluster.connect_workers;  // without those that never return
+  std::shared_ptr<FirstOffsets> first_offsets_ = std::make_shared<FirstOffsets>();
   std::shared_ptr<SinkPace> sink_pace_ = std::make_shared<SinkPace>();
   std::shared_ptr<CopyWork> copies_ = std::make_shared<CopyWork>();
 };

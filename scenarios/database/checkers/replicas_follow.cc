@@ -15,6 +15,13 @@
 namespace logquake::scenario {
 namespace {
 
+/// A replica that stops or falls behind can catch up, so its copy is judged at the end of the run.
+Breach interruption(std::string clause, std::string what, std::vector<sim::EventId> facts) {
+  Breach breach{std::move(clause), Harm::divergence, std::move(what), {}, 1, std::move(facts)};
+  breach.is_indirect = true;
+  return breach;
+}
+
 class ReplicasFollow : public Checker {
  public:
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
@@ -38,13 +45,12 @@ class ReplicasFollow : public Checker {
     } else if (const auto* switched = event.as<database::SemiSyncSwitched>()) {
       if (!switched->on) {
         findings.breach(
-            {"C-DB-72",
-             Harm::divergence,
-             format("{} falls back to asynchronous replication and no longer waits for a replica",
+            interruption(
+                "C-DB-72",
+                format(
+                    "{} falls back to asynchronous replication and no longer waits for a replica",
                     node()),
-             {},
-             1,
-             {event.id}},
+                {event.id}),
             {&excuses::semi_sync_timeout});
       }
     } else if (const auto* late = event.as<database::LogRequestedLate>()) {
@@ -93,7 +99,7 @@ class ReplicasFollow : public Checker {
     constexpr std::int32_t lock_wait_timeout = 1205;
     constexpr std::int32_t cannot_read_log = 1236;
     const auto excused = [&](const Excuse& excuse, std::vector<sim::EventId> facts) {
-      findings.breach({"C-INV-82", Harm::divergence, what, {}, 1, std::move(facts)}, {&excuse});
+      findings.breach(interruption("C-INV-82", what, std::move(facts)), {&excuse});
     };
     if (failed.number == lock_wait_timeout) return excused(excuses::lock_wait, {fact});
     if (failed.number == cannot_read_log) {

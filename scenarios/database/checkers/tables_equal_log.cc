@@ -124,8 +124,9 @@ class TablesEqualTheirLog : public Checker {
         format("the tables of {} do not match its binary log: {}", event.node_name, difference);
     const auto& scopes = server.replay->scopes();
     if (server.unlogged) {
-      findings.breach({"C-INV-80", Harm::loss, what, scopes, 1, {*server.unlogged}},
-                      {&excuses::unlogged_change});
+      Breach breach{"C-INV-80", Harm::loss, what, scopes, 1, {*server.unlogged}};
+      breach.is_indirect = true;  // the server has the rows, and a copy may not need them
+      findings.breach(std::move(breach), {&excuses::unlogged_change});
     } else if (server.is_damaged) {
       findings.breach({"C-INV-80", Harm::loss, what, scopes, 1, {event.id}},
                       {&excuses::damaged_database_disk});

@@ -38,7 +38,7 @@ void read_database_runtime(TableReader& table, bool is_real) {
         "runtime",
         "another [[database]] is real, and the databases of a scenario are all real or all models");
   if (!table.text("image").empty() && !is_real)
-    table.problems().notice(
+    table.problems().inform(
         table.place_of("image"),
         format(R"({}.image is used only with runtime = "real", and by `confirm`)", table.path()));
 }

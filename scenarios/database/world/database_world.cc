@@ -23,6 +23,16 @@ void DatabaseWorld::prepare(ClusterSettings& /*settings*/, OperatorProgress& pro
   progress.dead_sessions = [this] { return dead_sessions(); };
 }
 
+void DatabaseWorld::write_first_round() {
+  clients_.start(simulation_);
+  for (const auto& client : clients_.progress()) client->is_held = true;
+}
+
+void DatabaseWorld::start_load() {
+  if (clients_.progress().empty()) clients_.start(simulation_);
+  for (const auto& client : clients_.progress()) client->is_held = false;
+}
+
 void DatabaseWorld::healed(const std::set<std::string>& gone) {
   clients_.give_up(gone);
   healed_at_ = simulation_.now();

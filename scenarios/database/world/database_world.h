@@ -24,7 +24,8 @@ class DatabaseWorld : public StoreWorld {
   bool delays_connectors() const override { return plan_.has_replicas; }
   /// Whether the replicas have their primaries' initial data.
   bool is_ready() const override;
-  void start_load() override { clients_.start(simulation_); }
+  void write_first_round() override;
+  void start_load() override;
   bool load_done() const override { return are_finished(clients_.progress()); }
   void stop_load() override { stop(clients_.progress()); }
   bool has_load() const override { return !plan_.sql.empty(); }

@@ -191,7 +191,7 @@ void apply_effects_file(const EffectsFile& file, Value& document, Problems& prob
               std::ranges::any_of(file.plan.consumers, reads_it));
     });
     if (replaced > 0)
-      problems.notice(workloads->place,
+      problems.inform(workloads->place,
                       "the inputs of `effects` replace the workloads for the programs");
     if (workloads->elements().empty()) document.remove("workload");
   }

@@ -21,7 +21,8 @@ std::vector<sim::Address> bootstrap_servers(const ClusterSettings& settings,
     if (!found) {
       properties.add_notice(
           problems, entry->value_place.offset,
-          format("{}: bootstrap.servers: {} is mapped to this scenario's brokers", path, each));
+          format("{}: bootstrap.servers: {} is mapped to this scenario's brokers", path, each),
+          {.is_informative = true});
       return cluster.bootstrap_servers();
     }
     for (const auto& address : *found) {

@@ -40,6 +40,10 @@ ClientProfile read_profile(TableReader& parameters, const ClusterSettings& clust
   if (library->is_java) {
     own.producer_defaults.merge(profile.producer_defaults);
     own.consumer_defaults.merge(profile.consumer_defaults);
+  } else {
+    parameters.problems().leave_out(
+        format("the code of {}: the Java client stands in for it, with that library's defaults",
+               library->name));
   }
   return own;
 }

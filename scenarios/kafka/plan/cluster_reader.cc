@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "harness/scenario/stored_defaults.h"
 #include "models/broker/config.h"
 #include "models/zookeeper/zoo_cfg.h"
 #include "scenarios/common/limits.h"
@@ -49,6 +50,7 @@ void read_zookeeper(TableReader& table, ClusterSettings& cluster) {
 }  // namespace
 
 void read_cluster(TableReader& root, KafkaPlan& plan) {
+  plan.has_former_defaults = has_former_defaults(root.table_value());
   auto table = root.table("cluster");
   if (!table) return;
   auto& cluster = plan.cluster;
@@ -58,6 +60,12 @@ void read_cluster(TableReader& root, KafkaPlan& plan) {
   for (const auto* key : {"runtime", "placement", "log_level", "release"})
     table->know(key);                                   // read by scenarios/real
   static_cast<void>(table->boolean("assumed", false));  // read by scenarios/platform
+  if (table->has("release") && table->text("runtime") != "real")
+    root.problems().notice_in(
+        root.problems().file(), table->place_of("release"),
+        R"(cluster.release chooses a real Kafka, but the brokers are models: set cluster.runtime = "real", or choose a model with cluster.version)",
+        {ProblemCause::Kind::needs_real_runtime});
+  plan.has_ephemeral_storage = table->boolean("ephemeral_storage", false);
   plan.sends_bytes = table->boolean("as_bytes", false);
   cluster.broker_properties = settings_text(*table, "properties").text;
   plan.broker_text = read_properties(cluster.broker_properties);

@@ -9,6 +9,7 @@
 #include "scenarios/common/limits.h"
 #include "scenarios/common/settings_text.h"
 #include "sim/base/setting_values.h"
+#include "sim/base/text.h"
 
 namespace logquake::scenario {
 
@@ -53,7 +54,8 @@ void notice_removed_settings(TableReader& table, const PropertiesText& parsed,
     if (release.has_removed(entry.key) || is_of_zookeeper)
       placed.add_notice(table.problems(), entry.key_place.offset,
                         format("cluster.properties: {} has no effect in Kafka {} with KRaft",
-                               entry.key, release.name));
+                               entry.key, release.name),
+                        {.is_informative = true});
   }
 }
 
@@ -86,6 +88,12 @@ void read_release(TableReader& table, const PropertiesText& parsed, ClusterSetti
                               format("cluster.{} has no effect: the cluster runs with {}", key,
                                      is_kraft ? "KRaft" : "ZooKeeper"));
   }
+  if (const auto policy = lower_case(properties["group.consumer.migration.policy"]);
+      is_kafka_4 && !policy.empty() && policy != "bidirectional")
+    table.problems().notice(table.place_of("properties"),
+                            format("group.consumer.migration.policy={} is not simulated: groups "
+                                   "may mix both protocols, as with bidirectional",
+                                   policy));
   if (is_kraft) {
     cluster.zookeeper_servers = 0;
     notice_removed_settings(table, parsed, cluster.release);

@@ -34,13 +34,14 @@ std::string too_many_replicas(int replicas, int brokers) {
 void fail_setting(const Value& table, Container container, const PropertiesText& read,
                   std::string_view setting, std::string_view key, const std::string& why,
                   Problems& problems) {
+  const ProblemCause cause{ProblemCause::Kind::fails_in_run};
   const auto* properties = table.find("properties");
   if (properties != nullptr && properties->is(Value::Kind::text)) {
     const auto text = without_variables(placed(*properties), container);
     if (const auto* entry = read.find(setting); entry != nullptr)
-      return text.add_problem(problems, entry->value_place.offset, why);
+      return text.add_problem(problems, entry->value_place.offset, why, cause);
   }
-  problems.add(place_under(table, key), why);
+  problems.add(place_under(table, key), why, cause);
 }
 
 void rehearse_groups(const KafkaPlan& plan, const kafka::BrokerConfig& config, const Value& cluster,

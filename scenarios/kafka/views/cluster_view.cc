@@ -58,6 +58,7 @@ void ClusterView::note_commit(const kafka::OffsetCommitted& commit) {
       known.newest_transaction != sim::EventId() && std::ranges::any_of(losses_, is_of_offsets);
   if (commit.offset > known.offset || !(known.given_up.contains(commit.offset) || may_resurface))
     known.offset = commit.offset;
+  if (!readers_.contains({commit.group, commit.partition})) known.set_while_idle = commit.offset;
 }
 
 kafka::Offset ClusterView::committed(const std::string& group, const std::string& partition) const {
@@ -274,6 +275,10 @@ void ClusterView::on_client_fact(const sim::TraceEvent& event) {
     if (doomed_.ever_had(set->partition.topic)) next = set->offset;
     // What auto.offset.reset=latest or a seek leaves out nobody waits for.
     if (set->why == "latest" || set->why == "seek") next = std::max(next, set->offset);
+    // Nor for what an operator has moved the group past.
+    if (set->why == "committed" &&
+        set->offset == commits_.of(set->group, to_string(set->partition)).set_while_idle)
+      next = std::max(next, set->offset);
     // Nor for what it had read and committed before a leader lost it.
     const auto before = read_before_loss_.find({reader(*set), to_string(set->partition)});
     if (set->why == "committed" && before != read_before_loss_.end())

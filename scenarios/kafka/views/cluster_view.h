@@ -151,6 +151,7 @@ class ClusterView {
   struct Commits {
     kafka::Offset offset{};
     std::set<kafka::Offset> given_up;  // by the consumer
+    kafka::Offset set_while_idle{};    // the last commit while no member had the partition
     sim::EventId newest_transaction{};
   };
   CachedMap<std::pair<std::string, std::string>, Commits> commits_;  // by group and partition

@@ -61,7 +61,7 @@ void apply_commit_behaviour(TableReader& parameters, const ClientProfile& profil
   if (!consumer || !workload.to.empty()) return;
   if (workload.library.empty()) {
     if (!consumer->enable_auto_commit && !parameters.has("commits_after_each_poll"))
-      parameters.problems().notice(
+      parameters.problems().inform(
           parameters.place(),
           "this group never commits an offset, because auto-commit is off; if your consumer "
           "commits, add commits_after_each_poll = true");
@@ -146,7 +146,13 @@ void read_group(TableReader& parameters, KafkaPlan& plan, DatabaseUsers&) {
   workload.config =
       read_consumer(parameters, plan.cluster, {{"group.id", name}}, &profile, &properties);
   name_matched_topics(parameters, plan, workload);
-  if (parameters.boolean("has_offsets", false)) {
+  // A group cannot have offsets on a cluster that cannot create their topic.
+  const auto replicas = plan.broker_settings.find("offsets.topic.replication.factor");
+  const bool can_store_offsets =
+      (replicas == plan.broker_settings.end()
+           ? 3
+           : whole_number_value(replicas->second).value_or(1)) <= plan.cluster.brokers;
+  if (parameters.boolean("has_offsets", false) && can_store_offsets) {
     for (const auto& topic : workload.topics) {
       if (!topic.starts_with('^')) plan.operations.known_groups[name].insert(topic);
     }

@@ -170,7 +170,10 @@ Ledger::Ledger(sim::Simulation& simulation, const KafkaPlan& plan,
 void Ledger::on_fact(const sim::TraceEvent& event) {
   if (outside_ != nullptr && !outside_->can_see(event)) return programs_.on_fact(event);
   topics_.on_fact(event);
-  readers_.on_fact(event);
+  // Before the workload only the operator commits, and offset 0 moves no group past a record.
+  if (outside_ != nullptr || load_began_ != Instant::max() ||
+      event.as<kafka::OffsetCommitAdmitted>() == nullptr)
+    readers_.on_fact(event);
   if (!plan_.cluster.databases.empty()) databases_.on_fact(event);
   if (plan_.cluster.connect_workers > 0 && outside_ == nullptr) connectors_.on_fact(event);
   if (plan_.has_replicas) replicas_.on_fact(event);

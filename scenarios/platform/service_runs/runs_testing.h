@@ -26,9 +26,11 @@ inline const std::string one_broker =
 
 class Played {
  public:
-  explicit Played(const std::string& text_or_name, const Overrides& overrides = {},
-                  OwnCode code = {}, std::uint64_t seed = 1) {
+  explicit Played(const std::string& text_or_name, Overrides overrides = {}, OwnCode code = {},
+                  std::uint64_t seed = 1) {
     catalog_.add(kafka_kit()).add(services_kit(std::move(code))).add_library(library);
+    // These tests are about causes: a harm without one still fails.
+    overrides.sets.emplace_back(R"(expect.+.allow=["loss","divergence","outage"])");
     Problems problems("test.toml");
     std::optional<Scenario> scenario;
     if (text_or_name.find('\n') == std::string::npos) {

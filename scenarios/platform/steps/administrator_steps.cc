@@ -64,6 +64,16 @@ struct FailsIfKilled {
 
 }  // namespace
 
+std::shared_ptr<AdministratorSteps::Sessions> AdministratorSteps::sessions_on(sim::Node& node) {
+  auto sessions = sessions_.lock();
+  if (sessions || plan_.has_former_defaults) return sessions;
+  sessions_ = sessions = std::make_shared<Sessions>();
+  node.spawn("sessions", [&node, sessions] {
+    for (;;) node.sleep_for(longest_step);
+  });
+  return sessions;
+}
+
 void AdministratorSteps::begin(const std::shared_ptr<ClientTask>& task) {
   const auto& step = task->step;
   if (step.verb == "pause-connector") ever_paused_.insert(step.subject);
@@ -74,16 +84,29 @@ void AdministratorSteps::begin(const std::shared_ptr<ClientTask>& task) {
   }
   task->add_part();
   auto& node = simulation_.node(operator_node);
-  node.spawn("step", [&node, &plan = plan_, &has_written = has_written_, task] {
+  const auto sessions = step.verb == "sql" || step.verb == query_verb ? sessions_on(node) : nullptr;
+  node.spawn("step", [&node, &plan = plan_, &has_written = has_written_, task, sessions] {
     const FailsIfKilled guard{*task};
     const auto& own = task->step;
+    // While an earlier step still waits in the session, this one gets a new session.
+    const auto key = format("{} {} {}", own.verb, own.subject,
+                            own.options.contains("use") ? own.options.at("use") : "");
+    SqlSession session;
+    if (auto idle = sessions ? sessions->extract(key) : Sessions::node_type())
+      session = std::move(idle.mapped());
+    const auto release = [&] {
+      has_written |= session.has_committed_change() || (!sessions && session.has_open_change());
+      if (sessions) sessions->try_emplace(key, std::move(session));
+      session = {};
+    };
     if (own.verb == "sql") {
-      has_written |=
-          run_statements(node, *connection_to(plan, own.subject), *task, [&](const auto& answer) {
-            if (answer.has_columns()) task->result.rows = table_rows_of(answer);
-          });
+      session.run(node, *connection_to(plan, own.subject), *task, [&](const auto& answer) {
+        if (answer.has_columns()) task->result.rows = table_rows_of(answer);
+      });
+      release();
     } else if (own.verb == shell_verb || own.verb == query_verb) {
-      auto outcome = run_console_step(node, plan, *task);
+      auto outcome = run_console_step(node, plan, *task, session);
+      release();
       has_written |= outcome.has_written;
       task->end_part();  // first, because a message would make it fail
       task->result.message = std::move(outcome.printed);
@@ -102,9 +125,10 @@ void AdministratorSteps::begin(const std::shared_ptr<ClientTask>& task) {
   });
 }
 
-void AdministratorSteps::resume_connectors() {
+void AdministratorSteps::heal() {
   auto& node = simulation_.node(operator_node);
   if (simulation_.state_of(node.id()) == sim::Simulation::NodeState::down) return;
+  if (auto sessions = sessions_.lock()) node.spawn("close", [sessions] { sessions->clear(); });
   for (const auto& name : ever_paused_) {
     node.spawn("resume", [&node, worker = plan_.operations.connect, name] {
       // For ever, because a request to pause may still be on its way.

@@ -2,12 +2,14 @@
 // operator's node.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <set>
 #include <string>
 
 #include "scenarios/common/client_inbox.h"
 #include "scenarios/common/plan/kafka_plan.h"
+#include "scenarios/platform/steps/sql_session.h"
 #include "sim/simulation.h"
 
 namespace logquake::scenario {
@@ -20,15 +22,22 @@ class AdministratorSteps {
 
   /// The operator's node must be running.
   void begin(const std::shared_ptr<ClientTask>& task);
-  /// Part of healing: a paused connector would never catch up.
-  void resume_connectors();
-  /// Whether a statement has changed a row, or a console producer has been given a record.
+  /// Resumes paused connectors and closes the SQL sessions, whose locks could block a sink for ever.
+  void heal();
+  /// Whether a change of a row was committed, or a console producer has been given a record.
   bool has_written() const { return has_written_; }
 
  private:
+  /// The idle sessions, by the step's verb, subject and options.
+  using Sessions = std::map<std::string, SqlSession>;
+
+  /// A task of the node owns them, so that they die with the node. Null if each step has its own.
+  std::shared_ptr<Sessions> sessions_on(sim::Node& node);
+
   sim::Simulation& simulation_;
   const KafkaPlan& plan_;
   std::set<std::string> ever_paused_;
+  std::weak_ptr<Sessions> sessions_;
   bool has_written_ = false;
 };
 

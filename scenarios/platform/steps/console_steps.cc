@@ -16,26 +16,29 @@ namespace {
 /// The subject is a server's node. Its connection is to the database `use`, or to the server's first.
 std::optional<database::ConnectionSettings> console_login(const ClientCall& step,
                                                           const KafkaPlan& plan) {
-  for (const auto& server : plan.cluster.databases) {
-    if (server.node != step.subject || server.databases.empty()) continue;
-    auto login =
-        connection_to(plan, database_key(plan.cluster, server.node, server.databases.front().name));
-    if (login && step.options.contains("use")) login->database = step.options.at("use");
-    return login;
-  }
-  return std::nullopt;
+  const auto* server = server_named(plan.cluster, step.subject);
+  if (server == nullptr) return std::nullopt;
+  const auto* primary =
+      server->primary.empty() ? server : server_named(plan.cluster, server->primary);
+  if (primary == nullptr || primary->databases.empty()) return std::nullopt;
+  auto login = connection_to(
+      plan, database_key(plan.cluster, primary->node, primary->databases.front().name));
+  if (!login) return login;
+  if (primary != server) login->address = {server->node, server->port};
+  if (step.options.contains("use")) login->database = step.options.at("use");
+  return login;
 }
 
-ConsoleOutcome run_queries(sim::Node& node, const KafkaPlan& plan, ClientTask& task) {
+ConsoleOutcome run_queries(sim::Node& node, const KafkaPlan& plan, ClientTask& task,
+                           SqlSession& session) {
   std::string printed;
-  const bool has_written =
-      run_statements(node, *console_login(task.step, plan), task,
-                     [&](const database::ResultSet& answer) { printed += printed_result(answer); });
+  session.run(node, *console_login(task.step, plan), task,
+              [&](const database::ResultSet& answer) { printed += printed_result(answer); });
   task.result.is_suspect = false;  // a student sees the error, and types again
   const bool has_failed = !task.result.message.empty();
   if (has_failed) printed += task.result.message + "\n";
   node.record(CommandRan{*task.step.text, printed, has_failed ? 1 : 0});
-  return {printed, has_written};
+  return {printed};
 }
 
 ConsoleOutcome run_shell(sim::Node& node, const KafkaPlan& plan, ClientTask& task) {
@@ -50,35 +53,12 @@ ConsoleOutcome run_shell(sim::Node& node, const KafkaPlan& plan, ClientTask& tas
     if (progress->failed > 0) task.note_error(progress->trouble);
     has_written |= !command.input.empty();
   }
+  if (printed.find(kafka::tools::cut_off_line) != std::string::npos)
+    task.note_error(std::string(kafka::tools::cut_off_line));
   return {printed, has_written};
 }
 
 }  // namespace
-
-bool run_statements(sim::Node& node, const database::ConnectionSettings& server, ClientTask& task,
-                    const std::function<void(const database::ResultSet&)>& on_answer) {
-  auto client = database::DatabaseClient::connect(node, server);
-  if (!client) return task.note_error(to_string(client.error())), false;
-  bool has_written = false;
-  for (const auto statement : statements_in(*task.step.text, client->is_postgres())) {
-    const auto answer = client->execute(statement);
-    if (answer) {
-      on_answer(*answer);
-      if (answer->has_columns()) continue;
-      has_written |= answer->affected_rows > 0;
-    } else {
-      task.note_error(to_string(answer.error()));
-      // The SQL standard's class for syntax errors and unknown tables or columns.
-      task.result.is_suspect = answer.error().sqlstate.starts_with("42");
-    }
-    // From this event the ledger learns that not only connectors write to the table.
-    node.record(OperatorActed{std::string(run_sql_action),
-                              format("{}: {}", task.step.subject, statement),
-                              answer ? "done" : task.result.message});
-    if (!answer) break;
-  }
-  return has_written;
-}
 
 Status check_console_step(const ClientCall& step, const KafkaPlan& plan) {
   const auto refusal = [](std::string why) {
@@ -101,8 +81,10 @@ Status check_console_step(const ClientCall& step, const KafkaPlan& plan) {
   return refusal(problems.to_text());
 }
 
-ConsoleOutcome run_console_step(sim::Node& node, const KafkaPlan& plan, ClientTask& task) {
-  return task.step.verb == query_verb ? run_queries(node, plan, task) : run_shell(node, plan, task);
+ConsoleOutcome run_console_step(sim::Node& node, const KafkaPlan& plan, ClientTask& task,
+                                SqlSession& session) {
+  return task.step.verb == query_verb ? run_queries(node, plan, task, session)
+                                      : run_shell(node, plan, task);
 }
 
 std::string printed_result(const database::ResultSet& result) {

@@ -10,6 +10,7 @@
 #include "scenarios/common/client_inbox.h"
 #include "scenarios/common/database_users.h"
 #include "scenarios/common/plan/kafka_plan.h"
+#include "scenarios/platform/steps/sql_session.h"
 
 namespace logquake::scenario {
 
@@ -21,15 +22,11 @@ Status check_console_step(const ClientCall& step, const KafkaPlan& plan);
 
 struct ConsoleOutcome {
   std::string printed{};
-  bool has_written = false;  // a record or a row
+  bool has_written = false;  // a record
 };
 /// Blocks until the commands have ended. Their first error is noted in `task`.
-ConsoleOutcome run_console_step(sim::Node& node, const KafkaPlan& plan, ClientTask& task);
-
-/// Runs the step's SQL up to its first error, which is noted in `task`. Returns whether it changed a
-/// row. Blocks. It has a connection of its own, so a transaction must begin and end within the step.
-bool run_statements(sim::Node& node, const database::ConnectionSettings& server, ClientTask& task,
-                    const std::function<void(const database::ResultSet&)>& on_answer);
+ConsoleOutcome run_console_step(sim::Node& node, const KafkaPlan& plan, ClientTask& task,
+                                SqlSession& session);
 
 /// As the mariadb client prints it, without the time taken.
 std::string printed_result(const database::ResultSet& result);

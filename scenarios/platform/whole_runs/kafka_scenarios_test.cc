@@ -218,7 +218,7 @@ TEST_F(KafkaScenarios, ARowThatIsInsertedWithADeletedIdIsNotCalledAnUpdate) {
   const std::string insert = "workload.2.statement=insert into users values (15 + {n}, 'again')";
   const auto report =
       run_seed(load(LOGQUAKE_SOURCE_DIR + "/scenarios/library/defects/reused-ids.toml",
-                    {.sets = {insert, "expect=[]"}}),
+                    {.sets = {insert, R"(expect=[{allow="divergence"}])"}}),
                1);
 
   EXPECT_EQ(report.verdict, Verdict::passed) << told(report);

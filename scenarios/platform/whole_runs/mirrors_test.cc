@@ -51,7 +51,9 @@ class Mirrors : public ::testing::Test {
     if (!scenario) return {problems.to_text()};
     const auto report = run(*scenario, {.seed = 1}).report;
     Said clauses;
-    for (const auto& violation : report.violations) clauses.insert("!" + violation.clause);
+    for (const auto& violation : report.violations) {
+      if (violation.allow.value_or("").empty()) clauses.insert("!" + violation.clause);
+    }
     for (const auto& anomaly : report.anomalies) {
       if (anomaly.checker == "table-is-mirrored") clauses.insert(anomaly.clause);
     }

@@ -81,8 +81,8 @@ TEST_P(Settings, AreNoBrokenPromise) {
   Problems problems("settings.toml");
   auto document = parse_document(text_of(GetParam()), problems);
   ASSERT_TRUE(document.has_value()) << problems.to_text();
-  const auto scenario =
-      read_scenario(std::move(*document), "./settings.toml", catalog, {}, problems);
+  const auto scenario = read_scenario(std::move(*document), "./settings.toml", catalog,
+                                      {.sets = {"expect.+.allow=jdbc.unseen-update"}}, problems);
   ASSERT_TRUE(scenario.has_value()) << problems.to_text();
 
   const auto report = run(*scenario, {.seed = 1}).report;

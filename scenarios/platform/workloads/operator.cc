@@ -1,10 +1,13 @@
 #include "scenarios/platform/workloads/operator.h"
 
+#include <algorithm>
+#include <iterator>
 #include <map>
 #include <optional>
 #include <string_view>
 #include <utility>
 
+#include "models/client/producer.h"
 #include "models/connect/cdc/cdc_facts.h"
 #include "models/connect/data/json.h"
 #include "models/connect/worker/rest.h"
@@ -41,7 +44,10 @@ class Operator {
     for (std::size_t at = 0; at < plan_.connectors.size(); ++at)
       post(plan_.connectors[at], plan_.names[at]);
     for (const auto& [group, topics] : plan_.known_groups) {
-      for (const auto& topic : topics) commit_first_offsets(group, topic);
+      for (const auto& topic : topics) {
+        create({topic});
+        if (progress_.refused.empty()) commit_first_offsets(group, topic);
+      }
     }
     progress_.is_ready = progress_.refused.empty();
     for (;;) {
@@ -62,7 +68,36 @@ class Operator {
     }
   }
 
+  /// `groups` has the topics for which each group gets its first offsets.
+  void prepare_coordinators(const std::map<std::string, std::set<std::string>>& groups,
+                            bool has_transactions) {
+    for (const auto& [group, topics] : groups) {
+      begin(format("is waiting for the coordinator of group {}", group));
+      ask_the_cluster([this, &name = group](kafka::Admin& admin) {
+        const auto offsets = admin.group_offsets(name);
+        if (!offsets) progress_.trouble = to_string(offsets.error());
+        return offsets.ok();
+      });
+      for (const auto& topic : topics) commit_first_offsets(group, topic);
+    }
+    begin("is waiting for a transaction coordinator");
+    while (has_transactions && !try_transactions()) node_.sleep_for(look_again);
+    progress_.is_ready = true;
+  }
+
  private:
+  bool try_transactions() {
+    auto config = plan_.admin;
+    config["transactional.id"] = operator_node;
+    config["transaction.timeout.ms"] = "1000";  // below any broker's limit
+    auto producer = kafka::Producer::create(node_, config);
+    LOGQUAKE_CHECK(producer.ok(), "the operator's own settings are right");
+    const auto done = producer->init_transactions();
+    if (!done) progress_.trouble = to_string(done.error());
+    producer->close(Duration::zero());
+    return done.ok();
+  }
+
   // Runs `ask` with an admin client until it has an answer.
   template <class Ask>
   void ask_the_cluster(Ask ask) {
@@ -111,8 +146,6 @@ class Operator {
   }
 
   void commit_first_offsets(const std::string& group, const std::string& topic) {
-    create({topic});
-    if (!progress_.refused.empty()) return;
     begin(format("is committing the first offsets of group {}", group));
     ask_the_cluster([&](kafka::Admin& admin) {
       const auto described = admin.describe_topic(topic);
@@ -252,6 +285,25 @@ class Operator {
 };
 
 }  // namespace
+
+void prepare_coordinators(sim::Node& terminal, const KafkaPlan& plan,
+                          const std::shared_ptr<OperatorProgress>& progress,
+                          const std::function<bool(const std::string& topic)>& exists) {
+  std::map<std::string, std::set<std::string>> groups;
+  bool has_transactions = std::ranges::any_of(
+      plan.produce, [](const auto& each) { return each.config.contains("transactional.id"); });
+  for (const auto& group : plan.consume) {
+    const auto& config = group.workload.config;
+    auto& topics = groups[config.at("group.id")];
+    has_transactions |= group.workload.producer.contains("transactional.id");
+    // With another policy, an offset would hide what the group's first start does.
+    if (config.contains("auto.offset.reset") && config.at("auto.offset.reset") == "earliest")
+      std::ranges::copy_if(group.workload.topics, std::inserter(topics, topics.end()), exists);
+  }
+  terminal.spawn("warm-up", [&terminal, &plan, progress, groups, has_transactions] {
+    Operator(terminal, plan.operations, *progress).prepare_coordinators(groups, has_transactions);
+  });
+}
 
 sim::Program operator_at_work(OperatorPlan plan, std::shared_ptr<OperatorProgress> progress) {
   return [plan = std::move(plan), progress = std::move(progress)](sim::Node& node) {

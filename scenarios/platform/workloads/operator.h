@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "scenarios/common/operator_plan.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "sim/node.h"
 
 namespace logquake::scenario {
@@ -20,5 +21,12 @@ namespace logquake::scenario {
 /// Works until its node dies; nothing that it does is taken back by a fault, for its machine is
 /// spared.
 sim::Program operator_at_work(OperatorPlan plan, std::shared_ptr<OperatorProgress> progress);
+
+/// Starts a task on `terminal` that creates the internal topics which the plan's clients need, and
+/// commits offset 0 of the topics that exist for each group that would start there anyway. It sets
+/// `progress->is_ready` when it is done.
+void prepare_coordinators(sim::Node& terminal, const KafkaPlan& plan,
+                          const std::shared_ptr<OperatorProgress>& progress,
+                          const std::function<bool(const std::string& topic)>& exists);
 
 }  // namespace logquake::scenario

@@ -27,6 +27,9 @@ class IdleParts {
         written_.insert(topic);
       if (state.has_had_records) once_written_.insert(topic);
     }
+    for (std::size_t at = 0; at < load.producers.size(); ++at) {
+      if (load.producers[at]->done_so_far > 0) once_written_.insert(load.plan.produce[at].topic);
+    }
     for (const auto& sink : load.plan.sinks) {
       for (const auto& [topic, table] : sink.tables) read_.insert(topic);
     }
@@ -76,6 +79,7 @@ class IdleParts {
         misnamed("group " + name, topics);
         continue;
       }
+      if (has_lost_all(topics) || has_skipped(name, topics)) continue;
       const auto obstacle = load_.obstacles.of_group(name);
       lines_.push_back(format("group {} has read no record of {}{}", name, joined(topics),
                               said(obstacle ? obstacle->why : why_empty(topics))));
@@ -88,7 +92,7 @@ class IdleParts {
     const auto is_dead_end = [this](const auto& topic) {
       return load_.obstacles.rejects_placeholder(topic);
     };
-    if (std::ranges::any_of(topics, is_dead_end)) return;
+    if (std::ranges::any_of(topics, is_dead_end) || has_lost_all(topics)) return;
     if (load_.copies.rows_of(sink.connector) == 0) {
       lines_.push_back(
           format("the sink {} has written no row{}", sink.connector, said(why_idle(sink, topics))));
@@ -133,6 +137,24 @@ class IdleParts {
       return format("the records of topic {} have not reached its database", topic);
     }
     return why_empty(topics);
+  }
+
+  /// A reader of such topics is not idle: the flows count the loss.
+  bool has_lost_all(const std::vector<std::string>& topics) const {
+    const auto is_in = [](const auto& set) {
+      return [&set](const std::string& topic) { return set.contains(topic); };
+    };
+    return !load_.plan.has_former_defaults && std::ranges::any_of(topics, is_in(once_written_)) &&
+           std::ranges::none_of(topics, is_in(written_));
+  }
+
+  /// A group that has read nothing, and has committed an offset above 0, was moved past records.
+  bool has_skipped(const std::string& group, const std::vector<std::string>& topics) const {
+    return !load_.plan.has_former_defaults &&
+           std::ranges::any_of(load_.view.partitions(), [&](const auto& each) {
+             return std::ranges::count(topics, topic_of(each.first)) > 0 &&
+                    load_.view.committed(group, each.first) > kafka::Offset{};
+           });
   }
 
   /// Nothing where somebody wrote to one of them.

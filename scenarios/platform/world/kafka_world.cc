@@ -19,6 +19,7 @@
 #include "scenarios/platform/world/dead_ends.h"
 #include "scenarios/platform/world/idle_load.h"
 #include "scenarios/platform/world/step_dispatch.h"
+#include "scenarios/platform/world/warm_up.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -45,7 +46,8 @@ KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan,
                        const PlannedConnectors& connectors,
                        const std::shared_ptr<const Pipeline>& pipeline,
                        const std::vector<StoreWorldFactory>& stores)
-    : plan_(plan),
+    : simulation_(simulation),
+      plan_(plan),
       cluster_(simulation, plan),
       stores_(simulation, plan, stores),
       connect_(simulation, plan, connectors, cluster_),
@@ -84,6 +86,7 @@ KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan,
   auto settings = plan.cluster;
   stores_.prepare(settings, *operator_);
   settings.request_faults = request_faults_;
+  settings.new_sources = connect_.first_offsets().hurried();
   // A standalone worker has no internal topics to wait for, and its tasks would fail to create
   // replicated topics while the brokers are still registering.
   const bool outruns_brokers = plan.cluster.standalone_connectors && plan.operations.brokers > 1;
@@ -91,6 +94,8 @@ KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan,
     settings.have_topics_been_created = {operator_, &operator_->has_created_topics};
   Cluster(std::move(settings))
       .place_with(simulation, plan.postgres != nullptr ? plan.postgres->program : nullptr);
+  for (int broker = 1; plan.has_ephemeral_storage && broker <= plan.cluster.brokers; ++broker)
+    simulation.make_disk_ephemeral(simulation.node(format("broker-{}", broker)).id());
   simulation.add_node(std::string(operator_node), operator_at_work(plan.operations, operator_));
 }
 
@@ -107,6 +112,13 @@ bool KafkaWorld::is_complete() const {
                           status_->workers_started() < plan_.cluster.connect_workers))
     return false;
   return operator_->is_ready && have_databases_started();
+}
+
+std::vector<Pending> KafkaWorld::warm_up() {
+  if (!is_complete() || plan_.cluster.brokers == 0) return {};
+  if (!warm_up_)
+    warm_up_ = std::make_shared<WarmUp>(simulation_, plan_, cluster_, stores_, connect_);
+  return warm_up_->advance();
 }
 
 void KafkaWorld::start_load() {
@@ -340,6 +352,12 @@ bool KafkaWorld::has_load() const {
 bool KafkaWorld::has_recovered() const {
   return std::ranges::all_of(cluster_.pending(),
                              [](const Pending& each) { return each.kind == pending_producers; });
+}
+
+bool KafkaWorld::has_unused_writer() const {
+  if (steps_) return steps_->has_unused_writer();
+  return std::ranges::any_of(cluster_.producers(),
+                             [](const auto& each) { return each->done_so_far == 0; });
 }
 
 ledger::Readers& KafkaWorld::readers() const { return ledger_->readers(); }

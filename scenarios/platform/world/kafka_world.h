@@ -26,6 +26,7 @@ class ClientStates;
 }  // namespace ledger
 
 class StepDispatch;
+class WarmUp;
 
 class KafkaWorld : public CompositeWorld, public HasReaders, public SteppedWorld {
  public:
@@ -37,6 +38,7 @@ class KafkaWorld : public CompositeWorld, public HasReaders, public SteppedWorld
 
   bool is_ready() const override;
   std::string preparing() const override { return operator_->task; }
+  std::vector<Pending> warm_up() override;
   void start_load() override;
   std::set<std::string> expendable(sim::Random& random) const override {
     return cluster_.expendable(random);
@@ -57,6 +59,7 @@ class KafkaWorld : public CompositeWorld, public HasReaders, public SteppedWorld
   std::shared_ptr<const StepResult> begin_step(const ClientCall& step) override;
   void set_working(bool is_working) override;
   bool has_recovered() const override;
+  bool has_unused_writer() const override;
 
  private:
   KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan,
@@ -70,6 +73,7 @@ class KafkaWorld : public CompositeWorld, public HasReaders, public SteppedWorld
   /// Adds the last error of a waiting producer or consumer group.
   void explain(Pending& pending) const;
 
+  sim::Simulation& simulation_;
   const KafkaPlan& plan_;
   ClusterWorld cluster_;
   StoreWorlds stores_;
@@ -84,6 +88,7 @@ class KafkaWorld : public CompositeWorld, public HasReaders, public SteppedWorld
   std::optional<Hopeless> unready_;  // why no workload was started
   std::shared_ptr<std::string> failed_sql_ = std::make_shared<std::string>();  // of run-sql
   std::shared_ptr<StepDispatch> steps_;  // null unless the run is stepped
+  std::shared_ptr<WarmUp> warm_up_;      // null unless the run waits for a settled platform
 };
 
 }  // namespace logquake::scenario

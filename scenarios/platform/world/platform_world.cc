@@ -109,6 +109,10 @@ class PlatformWorld : public CompositeWorld, public SteppedWorld {
   bool has_recovered() const override {
     return dynamic_cast<const SteppedWorld&>(*kafka_).has_recovered();
   }
+  bool has_unused_writer() const override {
+    const auto* stepped = dynamic_cast<const SteppedWorld*>(kafka_.get());
+    return stepped != nullptr && stepped->has_unused_writer();
+  }
   void set_working(bool is_working) override {
     dynamic_cast<SteppedWorld&>(*kafka_).set_working(is_working);
   }

@@ -39,9 +39,22 @@ void StepDispatch::set_working(bool is_working) {
   }
 }
 
+Loads StepDispatch::writers() const {
+  auto all = cluster_.producers();
+  std::ranges::move(stores_.clients(), std::back_inserter(all));
+  return all;
+}
+
+bool StepDispatch::has_unused_writer() const {
+  const auto all = writers();
+  // A writer whose every attempt met a fault has written nothing either.
+  return all.empty() ? !has_written() : std::ranges::any_of(all, [](const auto& each) {
+    return !each->inbox->was_used() || each->done_so_far == 0;
+  });
+}
+
 std::optional<std::vector<std::string>> StepDispatch::idle_writers() const {
-  auto writers = cluster_.producers();
-  std::ranges::move(stores_.clients(), std::back_inserter(writers));
+  const auto writers = this->writers();
   const auto used =
       std::ranges::count_if(writers, [](const auto& load) { return load->inbox->was_used(); });
   if (used == std::ssize(writers)) return std::nullopt;

@@ -24,14 +24,16 @@ class StepDispatch {
   std::shared_ptr<const StepResult> begin(const ClientCall& step);
   void set_working(bool is_working);
 
-  void healed() { administrator_.resume_connectors(); }
+  void healed() { administrator_.heal(); }
   /// Whether a step that needs no workload has written a record or a row.
   bool has_written() const { return administrator_.has_written(); }
+  bool has_unused_writer() const;
   /// World::idle() of a run in which some writer was never asked to write: it is then no sign of a
   /// mistake that readers got nothing. Nothing where every writer was asked.
   std::optional<std::vector<std::string>> idle_writers() const;
 
  private:
+  Loads writers() const;
   Loads loads_of(StepClients::Kind kind) const;
 
   sim::Simulation& simulation_;

@@ -176,6 +176,24 @@ Status PostgresWorld::fail_over(const std::string& server) {
   return Error{ErrorCode::unreachable, "the standby is down, or does not follow the primary"};
 }
 
+std::vector<Pending> PostgresWorld::warm_up() {
+  *is_warming_up_ = true;
+  std::vector<Pending> missing;
+  for (const auto& group : groups_) {
+    for (const auto& [name, member] : group->members()) {
+      const auto running = member.inspector.lock();
+      if (!running || !running->is_standby() || running->setting("sync_replication_slots") != "on")
+        continue;
+      for (const auto& [slot, state] : group->server(group->primary()).slots) {
+        if (state.failover && !group->server(name).slots.contains(slot))
+          missing.push_back(
+              {format("the failover slot {} is not synchronized to {}", slot, name), "PG-REP-6"});
+      }
+    }
+  }
+  return missing;
+}
+
 std::vector<Pending> PostgresWorld::pending() const {
   std::vector<Pending> all;
   for (const auto& group : groups_)

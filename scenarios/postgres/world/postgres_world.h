@@ -19,11 +19,14 @@ class PostgresWorld : public StoreWorld {
 
   void prepare(ClusterSettings& settings, OperatorProgress& /*progress*/) override {
     settings.fenced_servers = fenced_;
+    settings.is_warming_up = is_warming_up_;
   }
   bool delays_connectors() const override { return !groups_.empty(); }
   // DatabaseWorld runs the SQL workloads of both engines.
   bool has_load() const override { return false; }
-  void start_load() override {}
+  /// Waits until the standbys that synchronize slots have every failover slot.
+  std::vector<Pending> warm_up() override;
+  void start_load() override { *is_warming_up_ = false; }
   bool load_done() const override { return true; }
   std::vector<Pending> pending() const override;
   std::vector<Hopeless> dead_ends(const std::vector<Pending>& dependent) const override;
@@ -36,6 +39,7 @@ class PostgresWorld : public StoreWorld {
   const KafkaPlan& plan_;
   std::vector<std::shared_ptr<const ServerHealth>> groups_;
   std::shared_ptr<std::set<std::string>> fenced_ = std::make_shared<std::set<std::string>>();
+  std::shared_ptr<bool> is_warming_up_ = std::make_shared<bool>(false);
 };
 
 }  // namespace logquake::scenario

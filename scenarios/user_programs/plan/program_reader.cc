@@ -95,7 +95,7 @@ std::vector<ProgramPlan> read_programs(TableReader& root, const std::vector<Door
   for (auto& table : tables) programs.push_back(read_program(table));
   read_program_links(tables, doors, programs);
   if (!tables.empty() && !root.has("faults") && !root.has("fault"))
-    root.problems().notice(
+    root.problems().inform(
         tables.front().place(),
         "no faults are injected: add the line [faults] to kill, pause and partition the program");
   return programs;

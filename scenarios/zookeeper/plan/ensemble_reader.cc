@@ -77,7 +77,9 @@ void rename(ServerSettings& settings, const PlacedText& text, Problems& problems
     told += format("{}{} is called {}", told.empty() ? "" : ", ", server.host, node);
     server.host = std::move(node);
   }
-  if (!told.empty()) text.add_notice(problems, 0, format("zookeeper.zoo_cfg: {} here", told));
+  if (!told.empty())
+    text.add_notice(problems, 0, format("zookeeper.zoo_cfg: {} here", told),
+                    {.is_informative = true});
 }
 
 ServerSettings settings_in(TableReader& table, const Size& size) {

@@ -26,6 +26,8 @@ export interface Verdict {
   headline: string;
   details: string[];
   harms: { harm: string; title: string; what: string; why: string; action: string }[];
+  /** The first violation is lost or wrong data, and no broken invariant. */
+  fails_on_data?: boolean;
   fingerprint?: string;
 }
 

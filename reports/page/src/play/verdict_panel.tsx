@@ -49,7 +49,7 @@ export function VerdictPanel({ session }: { session: Session }) {
   return (
     <section id="verdict" class={`panel ${tone_of(verdict)}`} data-name={verdict.name} aria-labelledby="verdict-title">
       <h2 id="verdict-title">{verdict.final ? text.final_verdict : filled_with(text.verdict_so_far, seconds_of(at_ns))}</h2>
-      <p id="headline" role="status">{text[name as keyof Words] ?? verdict.headline}</p>
+      <p id="headline" role="status">{verdict.fails_on_data ? text.harmed : (text[name as keyof Words] ?? verdict.headline)}</p>
       <Harms verdict={verdict} is_whole />
       {(verdict.details.length > 0 || verdict.final) && (
         <details open={verdict.name === "unknown" || verdict.name === "crashed"}>

@@ -70,7 +70,8 @@ class TableIsMirrored : public Checker {
  private:
   void judge(const ledger::ConnectorFlows& flows, Findings& findings) const {
     const auto route = std::ranges::find_if(flows.routes(), [this](const auto& each) {
-      return each.capture.name() == mirror_.from && each.table == mirror_.to &&
+      return !each.is_abandoned && each.capture.name() == mirror_.from &&
+             each.table == mirror_.to &&
              each.capture.source().placed.name == mirror_.capture.connector;
     });
     if (route == flows.routes().end())
