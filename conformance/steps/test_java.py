@@ -18,11 +18,20 @@ def installed(tmp_path_factory):
 def test_the_example_passes_and_fails_with_acks_1(example):
     passed = run(*MAVEN, "test", cwd=example)
     assert passed.returncode == 0 and "Tests run: 2, Failures: 0" in passed.stdout, passed.stdout
+    assert "PASSED: 100 cases" in passed.stdout, passed.stdout
 
     scenario = example / "orders.toml"
     scenario.write_text(scenario.read_text().replace('"acks=all"', '"acks=1"'))
     failed = run(*MAVEN, "test", cwd=example)
     assert failed.returncode == 1 and "(acks=1)" in failed.stdout and "reproduce: " in failed.stdout, failed.stdout
+
+
+def test_a_step_that_succeeds_in_no_case_fails_the_property(example):
+    source = example / "src/test/java/OrdersTest.java"
+    source.write_text(source.read_text().replace("tries = 100", "tries = 10").replace(
+        "steps.forEach(run::step);", 'steps.forEach(run::step); run.step("try kill leader-of:order-0");'))
+    done = run(*MAVEN, "test", cwd=example)
+    assert done.returncode == 1 and "succeeded in none of 10 cases" in done.stdout, done.stdout
 
 
 def test_mistakes_errors_and_the_fingerprint(example, fingerprint_in_cpp):
@@ -50,7 +59,7 @@ import org.junit.jupiter.api.*;
 
 @org.junit.jupiter.api.extension.ExtendWith(CommandsExtension.class)
 class CommandsTest {
-  @Test void passes(Commands logquake) { logquake.hunt("mistakes/acks.toml", "--seeds=1..2"); }
+  @Test void passes(Commands logquake) { logquake.hunt("mistakes/acks.toml", "--seeds=1..2", "--allow=loss"); }
   @Test void loses(Commands logquake) { logquake.hunt("kafka-acks-1", "--seeds=1..20", "--forbid=loss"); }
   @Test void lacksItsScenario(Commands logquake) { logquake.test("nowhere.toml", "--allow-programs"); }
 }
