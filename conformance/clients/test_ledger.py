@@ -67,7 +67,8 @@ def test_compares_connectors_that_are_posted_to_one_broker(start: Start) -> None
     post(platform, "sink", {"connector.class": "io.confluent.connect.jdbc.JdbcSinkConnector", "topics": "db_items", "auto.create": "true",
                             "insert.mode": "upsert", "pk.mode": "record_value", "pk.fields": "owner"})
     assert len(kcat(platform, "-G", "readers", "-o", "beginning", "-c", "3", "-X", "allow.auto.create.topics=true", "db_items").splitlines()) == 3
-    assert "DATA LOSS: 2 rows (pk.fields=owner)" in str(platform.end())
+    ended = platform.end()
+    assert ended.name == "violated" and "2 of 3 rows from table mydb.items to table mydb.db_items are lost (pk.fields=owner)" in ended.why
 
 
 def test_lists_what_clients_were_refused(start: Start) -> None:

@@ -172,7 +172,8 @@ def test_verdict(cli: Cli, tmp_path: Path, name: str) -> None:
 def test_a_spool_looks_like_an_early_commit_without_leads_to(cli: Cli, tmp_path: Path) -> None:
     write(tmp_path, ORDERS + program("spool 2") + KILL)
 
-    assert "this bug of your program" in " ".join(cli("run", "case.toml", "--allow-programs", code=0).stdout.split())
+    assert "--allow program.early-commit:topic=in" in " ".join(cli("run", "case.toml", "--allow-programs", code=1).stdout.split())
+    cli("run", "case.toml", "--allow-programs", "--allow", "program.early-commit:topic=in", code=0)
 
 
 def test_a_retry_with_a_new_timestamp_is_a_duplicate(cli: Cli, tmp_path: Path) -> None:

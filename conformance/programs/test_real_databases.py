@@ -67,7 +67,7 @@ class Runs:
 
     def __call__(self, scenario: str, *options: object, code: int = 0) -> Any:
         (self.folder / "s.toml").write_text(scenario)
-        done = self.cli("run", "s.toml", "--allow-programs", "--out", "out", *options, code=code)
+        done = self.cli("run", "s.toml", "--allow-programs", "--out", "out", "--allow", "loss", *options, code=code)
         self.text = " ".join((done.stdout + done.stderr).split())
         return None if code == 4 else json.loads((self.folder / "out/result.json").read_text())
 

@@ -53,7 +53,8 @@ Judgement judge(const RunReport& observed, const Bans& bans, const RunEnd& end) 
     result.stop = end.crash;
   } else if (!result.violations.empty()) {
     result.verdict = Verdict::violated;
-    result.stop = "an invariant was violated";
+    result.stop =
+        result.violations.front().allow ? "data is lost or wrong" : "an invariant was violated";
   } else if (!end.limit.empty()) {
     result.verdict = Verdict::unknown;
     result.stop = end.limit;
