@@ -5,6 +5,7 @@
 #include "app/init/postgres_rows.h"
 #include "app/init/row_changes.h"
 #include "models/database/execution/script.h"
+#include "models/database/server/server.h"
 #include "models/postgres/server/trial.h"
 #include "scenarios/common/database_users.h"
 #include "scenarios/platform/platform_setup.h"
@@ -12,7 +13,7 @@
 namespace logquake::scenario::init {
 namespace {
 
-constexpr WantedChanges all_changes{.updates = true, .deletes = true};
+const WantedChanges all_changes{.updates = true, .deletes = true};
 
 Result<std::vector<std::string>> mariadb_changes(const ClusterDatabaseServer& server,
                                                  const std::string& database,

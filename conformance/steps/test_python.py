@@ -1,4 +1,5 @@
 """logquake.steps and logquake.stateful."""
+import concurrent.futures
 import os
 import pathlib
 import signal
@@ -69,6 +70,12 @@ def test_a_saved_failure_works_with_shrink_why_and_the_page():
     assert "acknowledged" in run(LOGQUAKE, "why", "again", f"orders-0 {lost.offset}").stdout
     assert "acks=1" in run(LOGQUAKE, "shrink", "again", "--out", "small").stdout
     assert "work 3" not in pathlib.Path("small/scenario.toml").read_text()
+
+
+def test_threads_take_turns_with_one_run():
+    with SteppedRun(ORDERS) as stepped, concurrent.futures.ThreadPoolExecutor(4) as threads:
+        sent = list(threads.map(lambda number: stepped.produce("orders", str(number)), range(200), timeout=60))
+    assert [each.records[0].value for each in sent] == [str(number) for number in range(200)]
 
 
 def test_a_refused_request_says_why_and_changes_nothing():

@@ -42,7 +42,7 @@ std::vector<Input> joined_inputs(std::vector<Input> known, std::vector<Input> gi
   for (auto& input : given) {
     if (same_in(all, input) == all.end()) all.push_back(std::move(input));
   }
-  std::ranges::stable_partition(all, &Input::is_setup);
+  std::stable_partition(all.begin(), all.end(), [](const Input& each) { return each.is_setup; });
   return all;
 }
 
