@@ -11,6 +11,7 @@
 #include "harness/confirm/confirmation.h"
 #include "harness/document/document.h"
 #include "harness/document/json_fields.h"
+#include "harness/scenario/stored_defaults.h"
 #include "scenarios/kits/services_kit.h"
 #include "scenarios/platform/kafka_kit.h"
 #include "sim/base/format.h"
@@ -87,10 +88,10 @@ class UnderFaults : public ::testing::Test {
 
   std::string disagreement_in(const StoredPlan& plan, std::vector<std::string> defects = {}) {
     Problems problems(plan.name);
-    // The real runs were recorded under those defaults.
-    const auto scenario =
-        read_scenario(parse_document(plan.scenario, problems).value(), "./plan.toml", catalog_,
-                      {.sets = {"defaults=0.6"}, .defects = std::move(defects)}, problems);
+    auto document = parse_document(plan.scenario, problems).value();
+    name_defaults(document, former_defaults);  // as for any stored run
+    const auto scenario = read_scenario(std::move(document), "./plan.toml", catalog_,
+                                        {.defects = std::move(defects)}, problems);
     if (!scenario) return problems.to_text();
     return joined(disagreements(outcome_of(run(*scenario, {.seed = plan.seed})), plan.real), "; ");
   }
