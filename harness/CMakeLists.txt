@@ -66,6 +66,7 @@ add_library(logquake_engine_core
   scenario/attack.cc
   scenario/catalog.cc
   scenario/checker.cc
+  scenario/allowances.cc
   scenario/common_checkers.cc
   scenario/composite_world.cc
   scenario/condition.cc

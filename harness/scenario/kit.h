@@ -293,6 +293,8 @@ class Setup {
   virtual std::optional<Timeout> longest_timeout() const { return std::nullopt; }
   /// Scopes of the platform's own state, "topic=__consumer_offsets": see Bans::internal.
   virtual std::set<std::string> internal_scopes() const { return {}; }
+  /// Returns the topics, tables, groups and queues that the scenario names, as in "topic=orders".
+  virtual std::set<std::string> scopes() const { return {}; }
   /// The checkers that watch every run of this setup, whether asked for or not.
   virtual std::vector<CheckerFactory> checkers() const = 0;
   virtual FaultTargets targets() const = 0;
@@ -330,6 +332,8 @@ class Kit {
   virtual std::vector<Bar> bars() const { return {}; }
   /// Everything that its checkers excuse.
   virtual std::vector<const Excuse*> excuses() const { return {}; }
+  /// Returns the names of the causes that its results print besides those of its excuses.
+  virtual std::vector<std::string> causes() const { return {}; }
   virtual std::vector<sim::Defect> defects() const { return {}; }
   virtual std::vector<sim::Probe> probes() const { return {}; }
   virtual std::vector<sim::YieldSite> yield_sites() const { return {}; }

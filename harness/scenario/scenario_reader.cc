@@ -5,6 +5,7 @@
 
 #include "harness/document/suggestion.h"
 #include "harness/document/text_files.h"
+#include "harness/scenario/allowances.h"
 #include "harness/scenario/common_checkers.h"
 #include "harness/scenario/covers_table.h"
 #include "harness/scenario/fact_kinds.h"
@@ -67,6 +68,7 @@ class Reader {
     scenario_.has_own_settle = root_.has("settle");
     root_.finish();
     if (problems_.empty()) scenario_.setup->finish(problems_);
+    check_allowed_scopes(scenario_, problems_);
     read_steps();
     scenario_.bans.internal = scenario_.setup->internal_scopes();
     if (!scenario_.has_own_settle) scenario_.settle += scenario_.setup->further_settle();
@@ -312,7 +314,7 @@ class Reader {
     for (auto& table : root_.tables("expect")) {
       if (table.has("forbid") || table.has("allow")) {
         read_forbidden(table);
-        read_allowed(table);
+        read_allowances(table, scenario_);
         if (!table.has("checker")) continue;
       }
       const auto name = table.required_text("checker");
@@ -373,33 +375,6 @@ class Reader {
         scenario_.bans.clauses.insert(name);
       }
     }
-  }
-
-  void read_allowed(TableReader& table) {
-    for (const auto& text : table.texts("allow")) {
-      const auto colon = text.find(':');
-      const auto cause = text.substr(0, colon);
-      const auto scope = colon == std::string::npos ? "" : text.substr(colon + 1);
-      const auto harm = report::harm_named(cause);
-      const bool is_cause = harm ? *harm == report::Harm::loss || *harm == report::Harm::outage ||
-                                       report::is_wrong_data(*harm)
-                                 : cause.find('.') != std::string::npos &&
-                                       cause.find_first_of("= ") == std::string::npos;
-      if (is_cause && (colon == std::string::npos || is_scope(scope))) {
-        scenario_.bans.allowances.push_back({cause, scope});
-      } else {
-        table.fail("allow", format("\"{}\": expected loss, divergence, outage or the cause that a "
-                                   "result prints, as in \"kafka.acks-1:topic=orders\"",
-                                   text));
-      }
-    }
-  }
-
-  static bool is_scope(const std::string& scope) {
-    const auto equals = scope.find('=');
-    const std::vector<std::string> kinds{"topic", "table", "group", "queue"};
-    return !scope.empty() && !scope.ends_with('=') &&
-           (equals == std::string::npos || contains(kinds, scope.substr(0, equals)));
   }
 
   void read_scoped_ban(TableReader& table, std::optional<report::Harm> harm,

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "harness/scenario/subsystem.h"
+#include "scenarios/common/cause.h"
 #include "scenarios/common/database_users.h"
 #include "scenarios/common/pipeline.h"
 #include "scenarios/common/plan/kafka_plan.h"
@@ -65,6 +66,7 @@ struct System {
   std::vector<Choice> actions{};
   std::vector<Shrinkable> shrinkable{};
   std::vector<const Excuse*> excuses{};
+  std::vector<CauseEntry> causes{};
   std::vector<sim::Defect> defects{};
   std::vector<sim::Probe> probes{};
   std::vector<sim::YieldSite> yield_sites{};

@@ -327,4 +327,27 @@ inline constexpr CauseEntry split_row{"connect.split-row",
 inline constexpr CauseEntry sink_key{"connect.sink-key", "pk.fields"};
 inline constexpr CauseEntry target_key{"connect.target-key", "the key of the target table"};
 
+inline constexpr std::array of_connect{newer_value,
+                                       polling_source,
+                                       timestamp_mode,
+                                       snapshot,
+                                       snapshot_mode,
+                                       changed_offsets,
+                                       at_least_once_offsets,
+                                       emptied_table,
+                                       skipped_operations,
+                                       unlogged_rows,
+                                       failover,
+                                       repeated_snapshot,
+                                       reconfiguration,
+                                       other_writer,
+                                       no_deletes,
+                                       altered_table,
+                                       no_tombstone,
+                                       sink_restart,
+                                       source_restart,
+                                       split_row,
+                                       sink_key,
+                                       target_key};
+
 }  // namespace logquake::scenario::causes

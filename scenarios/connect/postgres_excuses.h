@@ -130,4 +130,8 @@ inline constexpr CauseEntry unlogged_table{"connect.unlogged-table", "an UNLOGGE
 inline constexpr CauseEntry ignored_truncate{"connect.ignored-truncate",
                                              "a sink that ignores TRUNCATE"};
 
+inline constexpr std::array of_postgres_cdc{
+    start_without_server, unavailable_offset, shared_publication, unsynchronized_slot,
+    unsent_column,        slot_wait,          unlogged_table,     ignored_truncate};
+
 }  // namespace logquake::scenario::causes

@@ -158,6 +158,7 @@ System connect_system() {
                     {"worker-of:TASK",
                      "the Connect worker that runs the task, as in worker-of:my-sink-0"}},
           .excuses = std::move(all_excuses),
+          .causes = list_of(causes::of_connect, causes::of_postgres_cdc),
           .defects = list_of(connect::connect_defects),
           .probes = list_of(connect::connect_probes),
           .yield_sites = list_of(connect::connect_yield_sites),

@@ -197,4 +197,8 @@ inline constexpr CauseEntry diverged_replica{"database.diverged-replica",
                                              "a replica that diverged from its primary"};
 inline constexpr CauseEntry unlogged_updates{"database.unlogged-updates", "log_slave_updates=OFF"};
 
+inline constexpr std::array of_databases{
+    unsynced_redo_log, unsynced_binary_log, disk_fault,     reset_log,        lost_disk,
+    promoted_laggard,  stopped_replica,     failed_replica, diverged_replica, unlogged_updates};
+
 }  // namespace logquake::scenario::causes

@@ -120,6 +120,7 @@ System database_system() {
           .workloads = {sql_load().choice()},
           .checkers = database_checker_table().list(),
           .excuses = list_of(excuses::of_databases),
+          .causes = list_of(causes::of_databases),
           .defects = list_of(database::database_defects),
           .probes = list_of(database::database_probes),
           .yield_sites = list_of(database::database_yield_sites),

@@ -428,4 +428,38 @@ inline constexpr CauseEntry expired_transactional_id{"kafka.expired-transactiona
                                                      "transactional.id.expiration.ms"};
 inline constexpr CauseEntry too_few_in_sync{"kafka.too-few-in-sync", "min.insync.replicas"};
 
+inline constexpr std::array of_kafka{acks_0,
+                                     single_replica,
+                                     one_in_sync,
+                                     aborted_transaction,
+                                     new_producer_epoch,
+                                     expired_producer,
+                                     expired_tombstone,
+                                     compaction,
+                                     retry_without_state,
+                                     expired_record,
+                                     moved_offsets,
+                                     at_least_once_commits,
+                                     rewind_after_truncation,
+                                     reused_offsets,
+                                     begins_at_earliest,
+                                     lost_offsets,
+                                     read_uncommitted,
+                                     early_commit,
+                                     auto_commit,
+                                     old_timestamps,
+                                     added_partitions,
+                                     split_key,
+                                     late_retry,
+                                     rewind,
+                                     client_error,
+                                     long_transaction_timeout,
+                                     single_offsets_replica,
+                                     shared_transactional_id,
+                                     shared_instance_id,
+                                     large_record,
+                                     large_request,
+                                     expired_transactional_id,
+                                     too_few_in_sync};
+
 }  // namespace logquake::scenario::causes

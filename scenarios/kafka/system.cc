@@ -195,6 +195,7 @@ System kafka_system() {
       .excuses = list_of(excuses::of_kafka,
                          std::array{&excuses::lost_zookeeper_disk, &excuses::forgotten_epoch,
                                     &excuses::no_force_sync, &excuses::forgotten_history}),
+      .causes = list_of(causes::of_kafka),
       .defects = list_of(zookeeper::quorum_defects, zookeeper::zab_defects, log_defects,
                          replication_defects, group_defects, client_defects, consumer_group_defects,
                          kraft::kraft_defects, transaction_defects, transaction_client_defects),

@@ -38,6 +38,11 @@ class PlatformKit : public Kit, public HasRealCode, public TunableKit {
   std::vector<Choice> actions() const override { return all(&System::actions); }
   std::vector<Shrinkable> shrinkable() const override { return all(&System::shrinkable); }
   std::vector<const Excuse*> excuses() const override { return all(&System::excuses); }
+  std::vector<std::string> causes() const override {
+    std::vector<std::string> names;
+    for (const auto& cause : all(&System::causes)) names.emplace_back(cause.name);
+    return names;
+  }
   std::vector<sim::Defect> defects() const override { return all(&System::defects); }
   std::vector<sim::Probe> probes() const override { return all(&System::probes); }
   std::vector<sim::YieldSite> yield_sites() const override { return all(&System::yield_sites); }

@@ -170,6 +170,20 @@ std::vector<CheckerFactory> PlatformSetup::checkers() const {
   return all;
 }
 
+std::set<std::string> PlatformSetup::scopes() const {
+  std::set<std::string> all;
+  if (!pipeline()) return all;
+  for (const auto& [id, store] : pipeline()->stores) {
+    if (id.kind == StoreId::Kind::topic) all.insert(report::topic_scope(id.name));
+    if (id.kind == StoreId::Kind::table) all.insert(report::table_scope(id.name));
+    if (id.kind == StoreId::Kind::queue) all.insert(report::queue_scope(id.name));
+  }
+  for (const auto& link : pipeline()->links) {
+    for (const auto& consumer : link.consumers) all.insert(report::group_scope(consumer.group));
+  }
+  return all;
+}
+
 std::set<std::string> PlatformSetup::internal_scopes() const {
   std::set<std::string> scopes;
   if (!pipeline()) return scopes;

@@ -28,6 +28,7 @@ class PlatformSetup : public Setup, public SteppedSetup {
   std::optional<Timeout> longest_timeout() const override;
   std::vector<CheckerFactory> checkers() const override;
   std::set<std::string> internal_scopes() const override;
+  std::set<std::string> scopes() const override;
   FaultTargets targets() const override;
   report::PipelineView pipeline_view(const Value& document) const override;
   std::vector<Door> doors() const override;

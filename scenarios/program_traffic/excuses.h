@@ -90,4 +90,8 @@ inline constexpr CauseEntry program_unsynced_file{"program.unsynced-file",
                                                   "a file that was not synced"};
 inline constexpr CauseEntry repeated_call{"http.repeated-call", "a repeated HTTP request"};
 
+inline constexpr std::array of_programs{
+    program_exit,           program_ignored_error, program_skipped_record, program_dual_write,
+    program_early_response, program_early_delete,  program_unsynced_file,  repeated_call};
+
 }  // namespace logquake::scenario::causes

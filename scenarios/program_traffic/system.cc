@@ -206,6 +206,7 @@ System program_traffic_system() {
           .keys = {traffic::retriable_faults_keys()},
           .checkers = std::move(choices),
           .excuses = list_of(excuses::of_programs),
+          .causes = list_of(causes::of_programs),
           .facts = sim::shapes_of<ProgramTrafficFacts>,
           .threads = follow_fetches,
           .code_change = traffic::code_change_for};

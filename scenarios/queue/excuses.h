@@ -94,4 +94,9 @@ inline constexpr CauseEntry dead_letter_exchange{"queue.dead-letter-exchange",
                                                  "dead_letter_exchange"};
 inline constexpr CauseEntry nack{"queue.nack", "a nack from RabbitMQ"};
 
+inline constexpr std::array of_queue{
+    not_mandatory,  no_confirms,     unconfirmed_publish,  at_least_once_acks,
+    enqueued_again, classic_queue,   damaged_queue_disk,   auto_ack,
+    overflow,       dropped_message, dead_letter_exchange, nack};
+
 }  // namespace logquake::scenario::causes

@@ -141,6 +141,7 @@ System queue_system() {
           .roles = {{"queue-leader", "the RabbitMQ node that leads the quorum queues"}},
           .shrinkable = {{"queue.*", Shrinkable::Way::absent}, {"rabbitmq.nodes"}},
           .excuses = list_of(excuses::of_queue),
+          .causes = list_of(causes::of_queue),
           .defects = list_of(queue::queue_defects),
           .facts = sim::shapes_of<queue::QueueFacts>,
           .threads = [](report::Threads& all) { add_threads(all, threads_in(queue_threads)); },

@@ -139,4 +139,7 @@ inline constexpr CauseEntry dead_letter_topic{"service.dead-letter-topic", "a de
 inline constexpr CauseEntry no_dead_letter_topic{"service.no-dead-letter-topic",
                                                  "a listener without a dead letter topic"};
 
+inline constexpr std::array of_services{handler_stop, repeated_attempt, repeated_send,
+                                        dead_letter_topic, no_dead_letter_topic};
+
 }  // namespace logquake::scenario::causes

@@ -207,6 +207,7 @@ System services_system(const NamedHandlers& handlers) {
                 "argument: a service; its listeners read their topics again from the beginning"}},
           .shrinkable = {{"service.*", Shrinkable::Way::absent}, {"service.*.instances"}},
           .excuses = list_of(excuses::of_services),
+          .causes = list_of(causes::of_services),
           .defects = list_of(scheduling::scheduling_defects, services::service_defects),
           .facts =
               sim::shapes_of<scheduling::SchedulingFacts, services::ServiceFacts, ServiceLoadFacts>,

@@ -99,4 +99,6 @@ inline constexpr CauseEntry other_partitioner{"streams.other-partitioner",
                                               "joined topics with different partitioners"};
 inline constexpr CauseEntry null_record{"streams.null-record", "a null key or value"};
 
+inline constexpr std::array of_streams{topology, other_partitioner, null_record};
+
 }  // namespace logquake::scenario::causes

@@ -119,6 +119,7 @@ System streams_system(const NamedTopologies& topologies) {
                 "`upgraded`"}},
           .shrinkable = {{"streams.*", Shrinkable::Way::absent}, {"streams.*.instances"}},
           .excuses = list_of(excuses::of_streams),
+          .causes = list_of(causes::of_streams),
           .defects = list_of(streams::streams_defects),
           .facts = sim::shapes_of<streams::StreamsFacts>,
           .remedies = streams_remedies,
