@@ -171,8 +171,7 @@ void Ledger::on_fact(const sim::TraceEvent& event) {
   if (outside_ != nullptr && !outside_->can_see(event)) return programs_.on_fact(event);
   topics_.on_fact(event);
   // Before the workload only the operator commits, and offset 0 moves no group past a record.
-  if (outside_ != nullptr || load_began_ != Instant::max() ||
-      event.as<kafka::OffsetCommitAdmitted>() == nullptr)
+  if (load_began_ != Instant::max() || event.as<kafka::OffsetCommitAdmitted>() == nullptr)
     readers_.on_fact(event);
   if (!plan_.cluster.databases.empty()) databases_.on_fact(event);
   if (plan_.cluster.connect_workers > 0 && outside_ == nullptr) connectors_.on_fact(event);
@@ -311,8 +310,10 @@ std::vector<report::Timing> Ledger::timings(const std::vector<report::Flow>& las
     if (!reader.is_hidden || reader.options().kind == "sink")
       all.push_back(reader.timing(last_flows, now));
   }
-  std::ranges::move(row_timings(connectors_, last_flows, load_began_, now),
-                    std::back_inserter(all));
+  // The rows of real connectors are read back at the end, so they have no times.
+  std::ranges::move(
+      row_timings(connectors_, last_flows, outside_ == nullptr ? load_began_ : Instant::max(), now),
+      std::back_inserter(all));
   std::ranges::move(replicas_.timings(now), std::back_inserter(all));
   return all;
 }

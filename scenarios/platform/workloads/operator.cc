@@ -68,9 +68,10 @@ class Operator {
     }
   }
 
-  /// `groups` has the topics for which each group gets its first offsets.
+  /// `groups` has the topics for which each group gets its first offsets. Those in `missing` do not exist yet.
   void prepare_coordinators(const std::map<std::string, std::set<std::string>>& groups,
-                            bool has_transactions) {
+                            std::set<std::string> missing, bool has_transactions) {
+    std::erase_if(missing, [this](const auto& topic) { return is_created_on_demand(topic); });
     for (const auto& [group, topics] : groups) {
       begin(format("is waiting for the coordinator of group {}", group));
       ask_the_cluster([this, &name = group](kafka::Admin& admin) {
@@ -78,7 +79,9 @@ class Operator {
         if (!offsets) progress_.trouble = to_string(offsets.error());
         return offsets.ok();
       });
-      for (const auto& topic : topics) commit_first_offsets(group, topic);
+      for (const auto& topic : topics) {
+        if (!missing.contains(topic)) commit_first_offsets(group, topic);
+      }
     }
     begin("is waiting for a transaction coordinator");
     while (has_transactions && !try_transactions()) node_.sleep_for(look_again);
@@ -86,6 +89,18 @@ class Operator {
   }
 
  private:
+  /// Asks for the topic's metadata as a producer does, which creates it if the brokers allow that.
+  bool is_created_on_demand(const std::string& topic) {
+    begin(format("is creating topic {}", topic));
+    auto config = plan_.admin;
+    config["max.block.ms"] = "5000";  // chosen: a healthy cluster needs less than a second
+    auto producer = kafka::Producer::create(node_, config);
+    LOGQUAKE_CHECK(producer.ok(), "the operator's own settings are right");
+    const bool exists = producer->partitions_for(topic).ok();
+    producer->close(Duration::zero());
+    return exists;
+  }
+
   bool try_transactions() {
     auto config = plan_.admin;
     config["transactional.id"] = operator_node;
@@ -290,18 +305,26 @@ void prepare_coordinators(sim::Node& terminal, const KafkaPlan& plan,
                           const std::shared_ptr<OperatorProgress>& progress,
                           const std::function<bool(const std::string& topic)>& exists) {
   std::map<std::string, std::set<std::string>> groups;
+  std::set<std::string> missing;
   bool has_transactions = std::ranges::any_of(
       plan.produce, [](const auto& each) { return each.config.contains("transactional.id"); });
   for (const auto& group : plan.consume) {
     const auto& config = group.workload.config;
     auto& topics = groups[config.at("group.id")];
     has_transactions |= group.workload.producer.contains("transactional.id");
-    // With another policy, an offset would hide what the group's first start does.
-    if (config.contains("auto.offset.reset") && config.at("auto.offset.reset") == "earliest")
-      std::ranges::copy_if(group.workload.topics, std::inserter(topics, topics.end()), exists);
+    for (const auto& topic : group.workload.topics) {
+      if (exists(topic)) {
+        topics.insert(topic);
+      } else if (std::ranges::any_of(plan.produce,
+                                     [&topic](const auto& each) { return each.topic == topic; })) {
+        topics.insert(topic);
+        missing.insert(topic);
+      }
+    }
   }
-  terminal.spawn("warm-up", [&terminal, &plan, progress, groups, has_transactions] {
-    Operator(terminal, plan.operations, *progress).prepare_coordinators(groups, has_transactions);
+  terminal.spawn("warm-up", [&terminal, &plan, progress, groups, missing, has_transactions] {
+    Operator(terminal, plan.operations, *progress)
+        .prepare_coordinators(groups, missing, has_transactions);
   });
 }
 

@@ -23,7 +23,7 @@ namespace logquake::scenario {
 sim::Program operator_at_work(OperatorPlan plan, std::shared_ptr<OperatorProgress> progress);
 
 /// Starts a task on `terminal` that creates the internal topics which the plan's clients need, and
-/// commits offset 0 of the topics that exist for each group that would start there anyway. It sets
+/// commits offset 0 for each group in the topics that exist or that a producer would create. It sets
 /// `progress->is_ready` when it is done.
 void prepare_coordinators(sim::Node& terminal, const KafkaPlan& plan,
                           const std::shared_ptr<OperatorProgress>& progress,

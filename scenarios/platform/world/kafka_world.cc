@@ -116,8 +116,19 @@ bool KafkaWorld::is_complete() const {
 
 std::vector<Pending> KafkaWorld::warm_up() {
   if (!is_complete() || plan_.cluster.brokers == 0) return {};
-  if (!warm_up_)
-    warm_up_ = std::make_shared<WarmUp>(simulation_, plan_, cluster_, stores_, connect_);
+  if (!warm_up_) {
+    const auto pending = [this] {
+      auto all = cluster_.pending();
+      std::ranges::move(connect_.warm_up(), std::back_inserter(all));
+      return all;
+    };
+    warm_up_ = std::make_shared<WarmUp>(
+        simulation_, plan_, stores_,
+        WarmUp::Servers{
+            .pending = pending,
+            .need_write = [this] { return connect_.first_offsets().needs_write(); },
+            .have_topic = [this](const auto& topic) { return cluster_.view().has_topic(topic); }});
+  }
   return warm_up_->advance();
 }
 

@@ -9,17 +9,19 @@
 namespace logquake::scenario {
 
 std::vector<Pending> WarmUp::advance() {
-  auto missing = cluster_.pending();
-  std::ranges::move(connect_.warm_up(), std::back_inserter(missing));
+  auto missing = servers_.pending();
   std::ranges::move(stores_.warm_up(), std::back_inserter(missing));
   // The connectors come first, because they create topics that the groups read.
-  if (missing.empty() && !has_written_ && connect_.first_offsets().needs_write()) {
+  if (missing.empty() && !has_written_ && servers_.need_write()) {
     has_written_ = true;
     stores_.write_first_round();
     calm_since_ = simulation_.now();
   }
   const auto calm = simulation_.now() - calm_since_;
-  if (missing.empty() && !operator_ && (!has_written_ || calm >= 1s)) prepare_clients();
+  if (missing.empty() && !operator_ && (!has_written_ || calm >= 1s)) {
+    operator_ = std::make_shared<OperatorProgress>();
+    prepare_coordinators(simulation_.node(operator_node), plan_, operator_, servers_.have_topic);
+  }
   if (operator_ && !operator_->is_ready)
     missing.push_back({"the operator " + operator_->task, {}, operator_->trouble});
 
@@ -28,13 +30,6 @@ std::vector<Pending> WarmUp::advance() {
   if (missing.empty() && (!operator_ || calm < 2s))
     missing.push_back({"followers start to fetch", {}});
   return missing;
-}
-
-void WarmUp::prepare_clients() {
-  operator_ = std::make_shared<OperatorProgress>();
-  prepare_coordinators(
-      simulation_.node(operator_node), plan_, operator_,
-      [&view = cluster_.view()](const auto& topic) { return view.has_topic(topic); });
 }
 
 }  // namespace logquake::scenario

@@ -2,42 +2,46 @@
 // See "A settled platform" in docs/faults.md.
 #pragma once
 
+#include <functional>
 #include <memory>
+#include <string>
+#include <utility>
 #include <vector>
 
+#include "scenarios/common/operator_plan.h"
 #include "scenarios/common/store_worlds.h"
-#include "scenarios/connect/world/connect_world.h"
-#include "scenarios/kafka/world/cluster_world.h"
 
 namespace logquake::scenario {
 
 class WarmUp {
  public:
-  /// All arguments must outlive it.
-  WarmUp(sim::Simulation& simulation, const KafkaPlan& plan, const ClusterWorld& cluster,
-         StoreWorlds& stores, ConnectWorld& connect)
+  /// The state of brokers and connectors. Models report it, and real servers are asked for it.
+  struct Servers {
+    std::function<std::vector<Pending>()> pending;
+    /// Whether a source connector needs a change in order to store its first offset.
+    std::function<bool()> need_write;
+    std::function<bool(const std::string& topic)> have_topic;
+  };
+
+  /// The first three arguments must outlive it.
+  WarmUp(sim::Simulation& simulation, const KafkaPlan& plan, StoreWorlds& stores, Servers servers)
       : simulation_(simulation),
         plan_(plan),
-        cluster_(cluster),
         stores_(stores),
-        connect_(connect),
+        servers_(std::move(servers)),
         calm_since_(simulation.now()) {}
 
-  /// As World::warm_up().
+  /// Works as World::warm_up().
   std::vector<Pending> advance();
 
  private:
-  /// Has the operator create the coordinators' topics, and commit the groups' first offsets.
-  void prepare_clients();
-
   sim::Simulation& simulation_;
   const KafkaPlan& plan_;
-  const ClusterWorld& cluster_;
   StoreWorlds& stores_;
-  ConnectWorld& connect_;
+  Servers servers_;
   Instant calm_since_;
   bool has_written_ = false;
-  std::shared_ptr<OperatorProgress> operator_;  // null until prepare_clients()
+  std::shared_ptr<OperatorProgress> operator_;  // null until the connectors have settled
 };
 
 }  // namespace logquake::scenario

@@ -24,7 +24,10 @@ class OutsideLedger {
                 const FinalState& end);
 
   void on_fact(const sim::TraceEvent& event);
-  void start_load() { connectors_.start_load(); }
+  void start_load() {
+    ledger_.start_load();
+    connectors_.start_load();
+  }
 
   std::vector<report::Flow> flows(bool has_settled);
   std::vector<ledger::LeadsToResult> leads_to_results(bool has_settled);

@@ -19,6 +19,7 @@
 #include "scenarios/platform/ledger/stalls.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
 #include "scenarios/platform/workloads/operator.h"
+#include "scenarios/platform/world/warm_up.h"
 #include "scenarios/real/ledger/outside_ledger.h"
 #include "scenarios/real/plan/launches.h"
 #include "scenarios/real/world/placed_servers.h"
@@ -85,6 +86,10 @@ class RealWorld : public CompositeWorld {
 
   bool is_ready() const override { return !failure().empty() || is_complete(); }
   std::string preparing() const override { return operator_->task; }
+
+  std::vector<Pending> warm_up() override {
+    return failure().empty() ? warm_up_.advance() : std::vector<Pending>();
+  }
 
   void start_load() override {
     if (!failure().empty()) return;
@@ -248,6 +253,26 @@ class RealWorld : public CompositeWorld {
         });
   }
 
+  std::vector<Pending> unsettled_servers() {
+    std::vector<Pending> all;
+    for (const auto& [name, partition] : seen_->cluster.partitions) {
+      if (partition.terms.back().isr.size() < partition.replicas.size())
+        all.push_back({format("a replica of {} is not in sync", name), "K-INV-80"});
+    }
+    if (const auto waiting = waiting_connector({}); !waiting.empty())
+      all.push_back({"the connectors have not started", {}, waiting});
+    if (std::ranges::none_of(connectors_.declared, &PlacedConnector::is_source)) return all;
+    // A client cannot see a worker store its offsets, but the worker does so once in each interval.
+    // Heartbeats never let the topics come to rest, so the wait has a limit.
+    const auto interval = plan_.worker.value().offset_flush_interval + 5s;
+    if (!warm_up_began_) warm_up_began_ = simulation_.now();
+    const auto last_write =
+        std::clamp(ledger_->last_write(), *warm_up_began_, *warm_up_began_ + 3 * interval);
+    if (const auto left = last_write + interval - simulation_.now(); left > Duration::zero())
+      all.push_back({format("the sources store their offsets within {}", to_text(left)), {}});
+    return all;
+  }
+
   /// Why no workload can run; empty if they can.
   std::string failure() const {
     for (const auto& servers : servers_) {
@@ -403,6 +428,17 @@ class RealWorld : public CompositeWorld {
   ClientNodes terminals_{command_load(), plan_};
   std::shared_ptr<OperatorProgress> operator_ = std::make_shared<OperatorProgress>();
   std::vector<std::shared_ptr<RealServers>> servers_;
+  WarmUp warm_up_{
+      simulation_,
+      plan_,
+      stores_,
+      {.pending = [this] { return unsettled_servers(); },
+       .need_write =
+           [this] {
+             return std::ranges::any_of(connectors_.declared, &PlacedConnector::is_log_based);
+           },
+       .have_topic = [this](const auto& topic) { return seen_->cluster.topics.contains(topic); }}};
+  std::optional<Instant> warm_up_began_;
   std::optional<Instant> healed_at_;
   bool has_started_ = false;
   mutable Instant last_rebalance_{};  // of a sink's group
