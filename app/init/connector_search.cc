@@ -43,6 +43,11 @@ void make_readable(FoundConnector& connector, const Draft& draft) {
                              problem.key, connector.parsed.value(problem.key)),
                       connector.table))
       parse_connector(connector, draft);
+    if (problem.invalid_value &&
+        draft.repair(connector.table,
+                     format("{}: {}", connector.place_of(problem.key), problem.message),
+                     {.kind = ProblemCause::Kind::invalid_value, .detail = *problem.invalid_value}))
+      parse_connector(connector, draft);
   }
   while (true) {
     const auto settings = connect::CdcSettings::of(connector.parsed.config);

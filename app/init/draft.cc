@@ -7,6 +7,7 @@
 #include "harness/document/text_files.h"
 #include "harness/scenario/covers_table.h"
 #include "harness/scenario/scenario.h"
+#include "importers/client_libraries.h"
 #include "importers/import.h"
 #include "importers/safe_values.h"
 #include "models/connect/data/json.h"
@@ -43,6 +44,18 @@ std::string setting_named_in(const std::string& message, const config::Settings&
     if (settings.find(word.groups[0]) != nullptr) return word.groups[0];
   }
   return {};
+}
+
+/// Whether the real system refuses the value. A placeholder may get a valid one in production, and
+/// client libraries other than Java's have values of their own.
+bool is_mistake(const DraftTable& table, const ProblemCause& cause) {
+  constexpr std::string_view placeholder = "[$<{%]|^$";  // "${ACKS}", "<acks>", or nothing
+  const auto is_other_library = [](const auto& key) {
+    const auto library = config::client_library(captured(key.second, "\"(.*)\""));
+    return key.first == "library" && library && !library->is_java;
+  };
+  return cause.kind == ProblemCause::Kind::invalid_value && !has_match(cause.detail, placeholder) &&
+         std::ranges::none_of(table.keys, is_other_library);
 }
 
 std::string compose_line(const config::ComposeCommand& command) {
@@ -88,11 +101,15 @@ std::string DraftTable::toml() const {
                      toml_list(each.values), toml_text(each.text));
     text += "]\n";
   }
-  if (parts.empty()) return text;
-  if (!variables.empty()) text += format("variables = {}\n", toml_list(variables));
+  if (!parts.empty() && !variables.empty())
+    text += format("variables = {}\n", toml_list(variables));
+  return text + settings_toml();
+}
+
+std::string DraftTable::settings_toml() const {
+  if (parts.empty()) return {};
   const bool is_one_file = parts.size() == 1 && has_match(parts.front(), R"(^[\w./-]+\.\w+$)");
-  return text +
-         format("{} = {}\n", text_key, is_one_file ? toml_text(parts.front()) : toml_list(parts));
+  return format("{} = {}\n", text_key, is_one_file ? toml_text(parts.front()) : toml_list(parts));
 }
 
 Draft::Draft(const std::string& folder, const Catalog& catalog)
@@ -215,13 +232,16 @@ bool Draft::repair_text(DraftTable& table) const {
 
 bool Draft::repair(DraftTable& table, const std::string& message, const ProblemCause& cause) const {
   if (table.text_key != "properties" && table.text_key != "json") return false;
-  // A broker would not start with that value. A placeholder may get a valid one in production.
-  if (table.header == "[cluster]" && cause.kind == ProblemCause::Kind::invalid_value &&
-      !has_match(message, R"(found "([^"]*[$<{%]|"))"))
-    return false;
+  // The whole draft depends on the cluster, whose brokers would not start with that value.
+  if (table.header == "[cluster]" && is_mistake(table, cause)) return false;
   const auto why = message.substr(0, message.find("; "));
   const auto apply = [&](const std::string& line) {
     if (std::ranges::count(table.parts, line) > 0) return false;
+    if (is_mistake(table, cause)) {
+      table.parts.push_back(line);
+      table.mistakes.emplace(line, message);
+      return true;
+    }
     // Without the setting an unsafe default could apply, and be blamed.
     if (auto values = config::values_by_safety(line.substr(1));
         line.starts_with('-') && !values.empty()) {
@@ -292,6 +312,12 @@ std::string Draft::add(DraftTable table) {
   return first_error;
 }
 
+std::string Draft::with_mistakes(std::string toml) const {
+  for (const auto& [repaired, as_written] : unrepaired_)
+    toml = config::replaced(toml, repaired, as_written);
+  return toml;
+}
+
 std::string Draft::add_together(const std::vector<DraftTable>& tables) {
   const auto problem = try_to_add(tables);
   return problem ? described(*problem) : "";
@@ -320,6 +346,13 @@ std::optional<Problem> Draft::try_to_add(const std::vector<DraftTable>& tables) 
           scenario ? dynamic_cast<const PlatformSetup*>(scenario->setup.get()) : nullptr)
     pipeline_ = setup->pipeline();
   for (const auto& table : tables) {
+    if (!table.mistakes.empty()) {
+      auto as_written = table;
+      std::erase_if(as_written.parts,
+                    [&table](const auto& part) { return table.mistakes.contains(part); });
+      unrepaired_.emplace_back(table.settings_toml(), as_written.settings_toml());
+      for (const auto& [line, error] : table.mistakes) fails_as_it_is(error);
+    }
     for (const auto what : table.guessed) guessed_.emplace(table.part, what);
     for (const auto& guess : table.guesses) {
       guessed(guess);

@@ -56,9 +56,14 @@ struct DraftTable {
   std::set<Guessed> guessed{};
   std::set<std::string> removed{};  // the settings that an override takes out
 
+  /// The parts that hide a value which the real system refuses, each with its error.
+  std::map<std::string, std::string> mistakes{};
+
   /// Adds "name=value" or "-name", and the reason to the guesses.
   void override_with(const std::string& line, const std::string& why);
   std::string toml() const;
+  /// Returns the last line of toml(), which has the parts.
+  std::string settings_toml() const;
 };
 
 class Draft {
@@ -73,6 +78,9 @@ class Draft {
   /// Adds the table. A setting that the check refuses is overridden, which is reported as a guess.
   /// Returns why the table cannot be added even so; empty if it was.
   std::string add(DraftTable table);
+  /// A value that the real system refuses is overridden only while drafting. This takes those
+  /// overrides out of the text again, so that the scenario fails until the user corrects the value.
+  std::string with_mistakes(std::string toml) const;
   /// For tables that refer to each other: adds all or none, and returns the first error.
   std::string add_together(const std::vector<DraftTable>& tables);
   /// The same, with the error as a value.
@@ -141,6 +149,8 @@ class Draft {
   std::map<std::string, std::string> subjects_;        // the further keys of each entry, in TOML
   std::set<std::pair<std::string, Guessed>> guessed_;  // with the part
   std::map<std::string, ServiceGap> service_gaps_;     // by skipped line
+  std::vector<std::pair<std::string, std::string>>
+      unrepaired_;  // settings with and without those overrides
   std::string workers_source_;
   config::ComposeCommand compose_;
 };

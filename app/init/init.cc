@@ -86,7 +86,7 @@ ScenarioDraft finished_draft(const FoundApplication& application, Draft& draft) 
         "MySQL, "
         "Debezium, Kafka and a JDBC sink"};
   }
-  result.toml += covers_toml(result, draft);
+  result.toml = draft.with_mistakes(result.toml) + covers_toml(result, draft);
   if (!application.groups.empty() || !application.producers.empty())
     result.toml.insert(
         result.toml.find("length = "),
@@ -132,8 +132,9 @@ ScenarioDraft draft_both(const std::string& folder, const Catalog& catalog,
   auto& programs = result.programs;
   if (builds) {
     add_faults(with_programs);
-    programs.toml = draft.without_compose_variables(with_programs.result().toml) +
-                    covers_toml(with_programs.result(), with_programs);
+    programs.toml =
+        draft.without_compose_variables(with_programs.with_mistakes(with_programs.result().toml)) +
+        covers_toml(with_programs.result(), with_programs);
     programs.toml.insert(
         programs.toml.find("length = "),
         format("effects = \"logquake-{}.effects.toml\"    # `logquake test` writes it\n",

@@ -20,9 +20,9 @@ void tell_settings(const SettingsReport& report, const PlacedText& text, const s
                       ignored({problem.key}));
     } else {
       text.add_problem(problems, problem.place.offset, said(to_string(problem)),
-                       problem.kind == Kind::unfit
-                           ? ProblemCause{ProblemCause::Kind::invalid_value, problem.key}
-                           : ProblemCause{});
+                       problem.kind == Kind::unfit ? ProblemCause{ProblemCause::Kind::invalid_value,
+                                                                  problem.key, problem.found}
+                                                   : ProblemCause{});
     }
   }
   SettingsReport idle;

@@ -32,7 +32,7 @@ struct ProblemCause {
     missing_package,       // a server that the system's package manager has is not installed
     needs_real_runtime,    // a notice: the models cannot honour the key
     fails_in_run,          // the scenario runs, and shows a mistake in the user's settings
-    invalid_value,         // the real system refuses the value of the setting `subject` too
+    invalid_value,         // the real system refuses the value `detail` too
   };
   Kind kind = Kind::other;
   std::string subject{};

@@ -70,9 +70,10 @@ std::string invalid_value(std::string_view value, std::string_view name, std::st
                               : defined.type == ConfigType::list   ? list_text(split_list(value))
                                                                    : value;
     return ConfigProblem{
-        prefix + defined.name,
-        defined.complains_in_own_words ? why : invalid_value(shown, name, why),
-        defined.expected.empty() ? lower_case(name_of(defined.type)) : defined.expected};
+        .key = prefix + defined.name,
+        .message = defined.complains_in_own_words ? why : invalid_value(shown, name, why),
+        .expected = defined.expected.empty() ? lower_case(name_of(defined.type)) : defined.expected,
+        .invalid_value = defined.type == ConfigType::klass ? std::nullopt : std::optional(shown)};
   };
   if (const auto complaint = type_complaint(defined.type, value)) {
     auto made = problem(prefix + defined.name, *complaint);
@@ -88,6 +89,7 @@ std::string invalid_value(std::string_view value, std::string_view name, std::st
     if (!limit) continue;
     auto made = problem(prefix + defined.name, *limit);
     made.is_limit = true;
+    made.invalid_value.reset();
     return made;
   }
   return std::nullopt;

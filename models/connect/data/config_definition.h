@@ -82,6 +82,8 @@ struct ConfigProblem {
   bool is_late = false;
   /// What the real worker says further about the same mistake.
   std::vector<std::string> further{};
+  /// Every real worker refuses this value. A class is never such a value: it may be a plugin.
+  std::optional<std::string> invalid_value{};
 };
 
 /// A configuration that fulfils its definition.

@@ -179,8 +179,10 @@ std::vector<ConnectorProblem> check_connector_on(const Properties& worker,
     if (problem.key == "name" && connector.request.name.empty()) continue;
     if (unreadable.contains(connector.path_of(problem.key))) consequences.insert(problem.message);
     if (consequences.contains(problem.message)) continue;
-    remarks.add(problem.key, std::move(problem.message), std::move(problem.expected)).is_warning =
-        problem.is_late;
+    auto& remark =
+        remarks.add(problem.key, std::move(problem.message), std::move(problem.expected));
+    remark.is_warning = problem.is_late;
+    remark.invalid_value = std::move(problem.invalid_value);
   }
   const ConnectorClass known = class_of(plugin.value());
   Translation translation = translated(plugin.value(), config);

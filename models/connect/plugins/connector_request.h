@@ -33,6 +33,7 @@ struct ConnectorProblem {
   std::optional<Error> refusal{};
   bool is_warning = false;   // the request is not refused for it
   bool is_misspelt = false;  // nobody knows the key: `expected` is the nearest that is known
+  std::optional<std::string> invalid_value{};  // see ConfigProblem
 };
 /// "$.config['tasks.max']: Invalid value 0 …; expected at least 1".
 std::string to_string(const ConnectorProblem& problem);

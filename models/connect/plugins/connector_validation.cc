@@ -93,7 +93,10 @@ std::optional<ConfigProblem> client_problem(ConnectorType type, const std::strin
   const auto* row =
       find_setting(is_source ? kafka::producer_settings() : kafka::consumer_settings(), name);
   const bool is_of_wrong_type = row != nullptr && complaint_of(row->type, {}, value).has_value();
-  return ConfigProblem{key, message, "", is_limit, !is_limit && !is_of_wrong_type};
+  ConfigProblem problem{key, message, "", is_limit, !is_limit && !is_of_wrong_type};
+  if (failure != nullptr && failure->kind == SettingRemark::Kind::unfit)
+    problem.invalid_value = value;
+  return problem;
 }
 
 void check_clients(ConnectorType type, const Properties& config,

@@ -82,7 +82,11 @@ void judge(const PlacedConnector& connector, const std::string& usual_name, cons
     if (problem.is_warning) {
       text.add_notice(problems, offset, message);
     } else {
-      text.add_problem(problems, offset, message);
+      text.add_problem(problems, offset, message,
+                       problem.invalid_value
+                           ? ProblemCause{.kind = ProblemCause::Kind::invalid_value,
+                                          .detail = *problem.invalid_value}
+                           : ProblemCause{});
     }
   }
 }
