@@ -10,8 +10,10 @@
 #include <vector>
 
 #include "app/init/init.h"
+#include "app/init/source_writes.h"
 #include "harness/advise/advice_outline.h"
 #include "harness/advise/evidence.h"
+#include "harness/advise/new_writes.h"
 #include "harness/campaign/campaign.h"
 #include "harness/cli/command_line_testing.h"
 #include "scenarios/platform/kafka_kit.h"
@@ -27,6 +29,7 @@ Catalog advised_catalog() {
   Catalog catalog;
   catalog.add(kafka_kit()).add_library(LOGQUAKE_SOURCE_DIR + "/scenarios/library");
   catalog.set_environment_drafter(init::draft_scenario);
+  catalog.set_write_drafter(init::writes_to_sources);
   return catalog;
 }
 
@@ -92,6 +95,22 @@ TEST_F(Advise, FixesEachMistakeOfOneSettingWithoutTheCatalogue) {
     EXPECT_EQ(changes_in(result.at("fixes").at(0)), Changes{set});
     EXPECT_EQ(result.dump().find("linger.ms="), std::string::npos) << "it only delays the data";
   }
+}
+
+TEST_F(Advise, RejectsAChangeAfterWhichNewWritesDoNotArrive) {
+  Problems problems("");
+  const auto read =
+      load_scenario(LOGQUAKE_SOURCE_DIR + "/benchmarks/sound/mariadb.toml", catalog_, {}, problems);
+  ASSERT_TRUE(read) << problems.to_text();
+  Experiments experiments(*read, 1, [](auto, const auto&) { return true; });
+  const auto keeps_working = [&](const std::string& set) {
+    return keeps_new_writes_arriving(experiments, *read, {{set}});
+  };
+
+  EXPECT_TRUE(keeps_working("connector.0.json/heartbeat.interval.ms=5000"));
+  EXPECT_FALSE(keeps_working("connector.0.json/snapshot.mode=initial_only"));
+  EXPECT_FALSE(keeps_working("connector.0.json/skipped.operations=u"));
+  EXPECT_FALSE(keeps_working("connector.1.json/transforms.unwrap.drop.tombstones=true"));
 }
 
 TEST_F(Advise, SweepsTheSameWithAnyJobs) {

@@ -26,5 +26,14 @@ TEST(SafeValues, BindAdviceUnlessAnotherValueIsARemedy) {
   EXPECT_FALSE(must_stay_safest("errors.tolerance"));
 }
 
+TEST(SafeValues, HaveAPriceOnlyWhereTheyWeakenAGuarantee) {
+  EXPECT_EQ(price_of_value("producer.override.retries", "0"),
+            "With producer.override.retries=0, a send fails once its retries are used up.");
+  EXPECT_NE(price_of_value("snapshot.mode", "when_needed"), "");
+  EXPECT_EQ(price_of_value("snapshot.mode", "initial"), "");
+  EXPECT_EQ(price_of_value("errors.tolerance", "none"), "");
+  EXPECT_EQ(price_of_value("max.retries", "0"), "");
+}
+
 }  // namespace
 }  // namespace logquake::scenario::config::safe_values_test

@@ -51,6 +51,29 @@ def test_random_faults_wait_for_the_offsets_topic(first_start, waits):
     assert (max(result["times"]) < first_fault) == waits
 
 
+@pytest.mark.parametrize("runtime", ["model", "observed"])
+@pytest.mark.parametrize("topic", ["orders", "created-on-demand"])
+@pytest.mark.parametrize(("first_start", "code"), [("false", 0), ("true", 1)])
+def test_a_settled_group_has_offsets_whatever_its_reset_policy(runtime, topic, first_start, code):
+    scenario = f"first-start = {first_start}\n" + LATE_GROUP.replace('"orders"', f'"{topic}"')
+    assert run_by_default(scenario, "--set", f"cluster.runtime={runtime}")["exit"] == code
+
+
+@pytest.mark.parametrize(("first_start", "repeats"), [("false", False), ("true", True)])
+def test_a_source_that_is_seen_from_outside_has_stored_its_offset(first_start, repeats):
+    result = run(f'first-start = {first_start}\nlength = "25s"\ninclude sound-cluster.toml\ninclude cdc-copy.toml\n'
+                 '[[fault]]\nat = "0s"\nprocess_crash = { node = "connect-1" }\n[[fault]]\nat = "1s"\nrestart = { node = "connect-1" }\n',
+                 ["--trace", "--set", "cluster.runtime=observed"], events="connect.snapshot-taken")
+    assert (len(result["times"]) > 1) == repeats
+
+
+def test_every_cause_can_be_allowed_without_a_notice():
+    headers = "".join(path.read_text() for path in HERE.parents[1].glob("scenarios/*/*excuses.h"))
+    causes = re.findall(r'constexpr CauseEntry \w+\{\s*"([^"]+)"', headers)
+    result = run_by_default('kit = "services"\n' + ORDERS + f"[[expect]]\nallow = {json.dumps(causes)}\n")
+    assert len(causes) > 90 and not result["covers"].get("notices")
+
+
 def test_scripted_faults_keep_their_times():
     scenario = ORDERS + '[[fault]]\nat = "5s"\nprocess_crash = { node = "broker-1" }\n'
     assert run_by_default(scenario)["fingerprint"] == run_by_default('defaults = "0.6"\n' + scenario)["fingerprint"]
@@ -77,7 +100,8 @@ REFERENCES = {
     '[[fault]]\nat = "7s"\npause = { node = "broker-2", for = "1s" }\n'
     '[[expect]]\nforbid = "duplicates:group=billing"\nallow = "kafka.acks-1:topic=orders"\n': [
         r'topic = "(orders)"', r'topics = \["(orders)"', r"leader-of:(orders)", r'"(broker)-2', r"group=(billing)", r'"(duplicates):',
-        r"(min\.insync\.replicas)", r"(enable\.auto\.commit)", r"(session\.timeout\.ms)", r"(commits_after_each_poll)"],
+        r"(min\.insync\.replicas)", r"(enable\.auto\.commit)", r"(session\.timeout\.ms)", r"(commits_after_each_poll)",
+        r"kafka\.(acks)-1", r"acks-1:topic=(orders)"],
 }
 
 
@@ -152,6 +176,32 @@ def test_init_keeps_a_mistake_and_reports_it_first(tmp_path, line, is_broken):
     done = cli(tmp_path, "run", "logquake.toml", "--set", "faults.intensity=0", "--no-experiments", "--full")
     assert done.returncode == is_broken
     assert ("offsets.topic.replication.factor" in done.stdout and "7.6.0: the model" in done.stdout) or not is_broken
+
+
+CONNECTOR = {"connector.class": "io.debezium.connector.mysql.MySqlConnector", "database.hostname": "mysql", "database.user": "root",
+             "database.password": "secret", "database.server.id": "7", "topic.prefix": "cdc", "table.include.list": "shop.items",
+             "schema.history.internal.kafka.bootstrap.servers": "kafka:9092", "schema.history.internal.kafka.topic": "history"}
+SENDER = 'class Sender { KafkaTemplate<String, String> kafkaTemplate; void send() { kafkaTemplate.send("orders", "x"); } }\n'
+
+
+@pytest.mark.parametrize(("name", "wrong", "right"), [
+    ("snapshot.mode", "intial", "initial"), ("errors.tolerance", "al", "none"), ("producer.override.acks", "al", "all"),
+    ("spring.kafka.producer.acks", "al", "all")])
+def test_init_repairs_no_value_that_the_real_system_refuses(tmp_path, name, wrong, right):
+    def write(value):
+        if name.startswith("spring"):
+            (tmp_path / "Sender.java").write_text("import org.springframework.kafka.core.KafkaTemplate;\n" + SENDER)
+            (tmp_path / "application.properties").write_text(f"spring.kafka.bootstrap-servers=localhost:9092\n{name}={value}\n")
+        else:
+            (tmp_path / "source.json").write_text(json.dumps({"name": "in", "config": CONNECTOR | {name: value}}, indent=1))
+
+    (tmp_path / "docker-compose.yml").write_text(COMPOSE + "      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1\n")
+    write(wrong)
+    first_line = cli(tmp_path, "init").stdout.split("\n")[0]
+    assert first_line.startswith("First finding") and re.search(rf"\.(json|properties):\d+: .*\b{wrong}\b", first_line)
+    assert cli(tmp_path, "run", "logquake.toml").returncode == 4
+    write(right)
+    assert cli(tmp_path, "check", "logquake.toml").returncode == 0
 
 
 @pytest.mark.parametrize(("enabled", "code"), [("false", 1), ("true", 0)])
