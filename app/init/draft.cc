@@ -341,6 +341,11 @@ std::optional<Problem> Draft::try_to_add(const std::vector<DraftTable>& tables) 
     // The user builds a program after init.
     if (!scenario || problem.cause.kind != ProblemCause::Kind::missing_mount) return problem;
   }
+  // Connect accepts some wrong values, on which the task then fails.
+  for (const auto& notice : problems.notices()) {
+    if (result_.failure.empty() && is_mistake({}, notice.cause))
+      result_.failure = described(notice);
+  }
   result_.toml = std::move(toml);
   if (const auto* setup =
           scenario ? dynamic_cast<const PlatformSetup*>(scenario->setup.get()) : nullptr)

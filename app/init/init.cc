@@ -86,13 +86,15 @@ ScenarioDraft finished_draft(const FoundApplication& application, Draft& draft) 
         "MySQL, "
         "Debezium, Kafka and a JDBC sink"};
   }
+  const bool has_mistakes = draft.with_mistakes(result.toml) != result.toml;
   result.toml = draft.with_mistakes(result.toml) + covers_toml(result, draft);
   if (!application.groups.empty() || !application.producers.empty())
     result.toml.insert(
         result.toml.find("length = "),
         format("observed = \"{}\"    # `logquake test` writes it\n", config::observed_file_name));
   // Each run finds these again in the files, so they are printed but not written.
-  if (const auto scenario = result.found.empty() ? std::nullopt : draft.scenario()) {
+  if (const auto scenario =
+          result.found.empty() || has_mistakes ? std::nullopt : draft.scenario()) {
     const auto covers = covers_of(*scenario);
     std::ranges::move(new_lines(covers.guessed, result.guessed),
                       std::back_inserter(result.guessed));

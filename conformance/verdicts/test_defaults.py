@@ -63,8 +63,8 @@ def test_a_settled_group_has_offsets_whatever_its_reset_policy(runtime, topic, f
 def test_a_source_that_is_seen_from_outside_has_stored_its_offset(first_start, repeats):
     result = run(f'first-start = {first_start}\nlength = "25s"\ninclude sound-cluster.toml\ninclude cdc-copy.toml\n'
                  '[[fault]]\nat = "0s"\nprocess_crash = { node = "connect-1" }\n[[fault]]\nat = "1s"\nrestart = { node = "connect-1" }\n',
-                 ["--trace", "--set", "cluster.runtime=observed"], events="connect.snapshot-taken")
-    assert (len(result["times"]) > 1) == repeats
+                 ["--trace", "--set", "cluster.runtime=observed"], events="cdc.snapshot-taken")
+    assert len(result["times"]) == 1 + repeats
 
 
 def test_every_cause_can_be_allowed_without_a_notice():
@@ -199,7 +199,8 @@ def test_init_repairs_no_value_that_the_real_system_refuses(tmp_path, name, wron
     write(wrong)
     first_line = cli(tmp_path, "init").stdout.split("\n")[0]
     assert first_line.startswith("First finding") and re.search(rf"\.(json|properties):\d+: .*\b{wrong}\b", first_line)
-    assert cli(tmp_path, "run", "logquake.toml").returncode == 4
+    # Connect accepts a wrong override, and the task then fails.
+    assert cli(tmp_path, "run", "logquake.toml", "--no-experiments").returncode == (1 if ".override." in name else 4)
     write(right)
     assert cli(tmp_path, "check", "logquake.toml").returncode == 0
 

@@ -79,14 +79,14 @@ void judge(const PlacedConnector& connector, const std::string& usual_name, cons
           std::min(problem.message.find(connect::error_texts::available_connectors),
                    problem.message.size()));
     const auto message = format("{}: {}", connector.path, to_string(problem));
-    if (problem.is_warning) {
-      text.add_notice(problems, offset, message);
-    } else {
-      text.add_problem(problems, offset, message,
-                       problem.invalid_value
+    const auto cause = problem.invalid_value
                            ? ProblemCause{.kind = ProblemCause::Kind::invalid_value,
                                           .detail = *problem.invalid_value}
-                           : ProblemCause{});
+                           : ProblemCause{};
+    if (problem.is_warning) {
+      text.add_notice(problems, offset, message, cause);
+    } else {
+      text.add_problem(problems, offset, message, cause);
     }
   }
 }
