@@ -11,11 +11,11 @@
 
 #include "app/init/init.h"
 #include "app/init/source_writes.h"
-#include "harness/advise/advice_outline.h"
-#include "harness/advise/evidence.h"
-#include "harness/advise/new_writes.h"
-#include "harness/campaign/campaign.h"
-#include "harness/cli/command_line_testing.h"
+#include "commands/advise/advice_outline.h"
+#include "commands/advise/evidence.h"
+#include "commands/advise/new_writes.h"
+#include "commands/cli/command_line_testing.h"
+#include "harness/hunt/campaign.h"
 #include "scenarios/platform/kafka_kit.h"
 
 namespace logquake::scenario::advise_test {

@@ -1,8 +1,8 @@
 #include <cstdlib>
 
 #include "app/own_library.h"
-#include "harness/cli/bundled_files.h"
-#include "harness/cli/output.h"
+#include "commands/cli/bundled_files.h"
+#include "commands/cli/output.h"
 #include "harness/programs/user_cache.h"
 #include "sim/base/embedded_text.h"
 

@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "harness/cli/command_line_testing.h"
+#include "commands/cli/command_line_testing.h"
 #include "scenarios/platform/kafka_kit.h"
 
 namespace logquake::scenario::covers_test {

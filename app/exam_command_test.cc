@@ -15,8 +15,8 @@
 #include <string>
 #include <vector>
 
-#include "harness/campaign/exam.h"
 #include "harness/cli/command_line.h"
+#include "harness/hunt/exam.h"
 #include "harness/run/runner.h"
 #include "scenarios/gossip/gossip_kit.h"
 #include "scenarios/kits/services_kit.h"
@@ -55,7 +55,7 @@ class LibraryExam : public ::testing::Test {
 /// Everything that checkers and worlds are made of.
 std::string checkers_text() {
   std::string text;
-  for (const auto* folder : {"harness", "scenarios"}) {
+  for (const auto* folder : {"harness", "commands", "scenarios"}) {
     for (const auto& entry :
          fs::recursive_directory_iterator(fs::path(LOGQUAKE_SOURCE_DIR) / folder)) {
       const auto name = entry.path().filename().string();

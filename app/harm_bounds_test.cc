@@ -7,7 +7,7 @@
 #include <set>
 #include <string>
 
-#include "harness/campaign/exam_paper.h"
+#include "harness/hunt/exam_paper.h"
 #include "harness/run/runner.h"
 #include "reports/outcome.h"
 #include "scenarios/gossip/gossip_kit.h"

@@ -1,5 +1,5 @@
 // The help, the manual and `list`, with all the plugins of the program.
-#include "harness/cli/help.h"
+#include "commands/cli/help.h"
 
 #include <gtest/gtest.h>
 
@@ -8,7 +8,7 @@
 #include <sstream>
 #include <string>
 
-#include "harness/cli/command_line_testing.h"
+#include "commands/cli/command_line_testing.h"
 #include "scenarios/kits/services_kit.h"
 #include "scenarios/platform/kafka_kit.h"
 #include "scenarios/zookeeper/zookeeper_kit.h"

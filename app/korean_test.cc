@@ -12,9 +12,9 @@
 #include <variant>
 #include <vector>
 
-#include "harness/lesson/lesson_runs.h"
-#include "harness/lesson/lesson_shelf.h"
-#include "harness/lesson/phrasebook.h"
+#include "commands/lesson/lesson_runs.h"
+#include "commands/lesson/lesson_shelf.h"
+#include "commands/lesson/phrasebook.h"
 #include "harness/scenario/catalog.h"
 #include "harness/scenario/fact_kinds_testing.h"
 #include "scenarios/gossip/gossip_kit.h"
@@ -51,7 +51,7 @@ Json sentences_of_facts() {
 }
 
 TEST(Korean, HasASentenceForEachKindOfFact) {
-  const auto declared = declared_fact_kinds({"harness", "models", "scenarios", "sim"});
+  const auto declared = declared_fact_kinds({"harness", "commands", "models", "scenarios", "sim"});
   const auto sentences = sentences_of_facts();
   std::set<std::string> told;
   for (const auto& [key, sentence] : sentences.items()) {

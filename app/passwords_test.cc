@@ -1,7 +1,7 @@
 // No password is in any output, and runs still come back.
 #include <nlohmann/json.hpp>
 
-#include "harness/cli/command_line_testing.h"
+#include "commands/cli/command_line_testing.h"
 #include "scenarios/platform/kafka_kit.h"
 
 namespace logquake::scenario {

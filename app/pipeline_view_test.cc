@@ -6,7 +6,7 @@
 #include <string>
 
 #include "app/init/init.h"
-#include "harness/cli/command_line_testing.h"
+#include "commands/cli/command_line_testing.h"
 #include "scenarios/platform/kafka_kit.h"
 
 namespace logquake::scenario::pipeline_view_test {

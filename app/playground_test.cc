@@ -1,5 +1,5 @@
 // The playground's protocol with the real kits: what a page does replays natively, and a link is harmless.
-#include "harness/play/playground.h"
+#include "commands/play/playground.h"
 
 #include <gtest/gtest.h>
 

@@ -13,7 +13,7 @@
 #include <sstream>
 
 #include "app/init/init.h"
-#include "harness/cli/command_line_testing.h"
+#include "commands/cli/command_line_testing.h"
 #include "harness/scenario/scenario.h"
 #include "importers/settings.h"
 #include "importers/variables.h"

@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "app/init/init.h"
-#include "harness/cli/command_line_testing.h"
+#include "commands/cli/command_line_testing.h"
 #include "harness/run/runner.h"
 #include "scenarios/kits/services_kit.h"
 #include "scenarios/platform/kafka_kit.h"

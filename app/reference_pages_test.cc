@@ -9,7 +9,7 @@
 #include <variant>
 #include <vector>
 
-#include "harness/cli/command_line_testing.h"
+#include "commands/cli/command_line_testing.h"
 #include "harness/scenario/common_checkers.h"
 #include "harness/scenario/grants.h"
 #include "harness/scenario/scenario.h"

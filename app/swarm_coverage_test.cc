@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "harness/campaign/exam_paper.h"
+#include "harness/hunt/exam_paper.h"
 #include "harness/scenario/fault_chain.h"
 #include "harness/scenario/scenario.h"
 #include "models/broker/config_table.h"

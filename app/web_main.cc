@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-#include "harness/play/playground.h"
+#include "commands/play/playground.h"
 #include "scenarios/gossip/gossip_kit.h"
 #include "scenarios/kits/kafka_systems.h"
 #include "scenarios/operations/system.h"

@@ -25,7 +25,7 @@ set(LOGQUAKE_PER_EVENT base sim protocol)
 # ZooKeeper hunts spend most of their time in these, and lose more than others at -O1.
 set(LOGQUAKE_AT_O2 quorum zookeeper_system)
 # These run once for a command, or only in tests.
-set(LOGQUAKE_PER_COMMAND advise campaign cli config confirm effects engine init real_servers lesson play shrink services_kit
+set(LOGQUAKE_PER_COMMAND advise hunt cli config confirm effects engine init real_servers lesson play shrink services_kit
   steps kafka_scenarios zookeeper_scenarios real_database samples service_test scenario_testing gen
   database_conformance kafka_conformance zookeeper_conformance)
 

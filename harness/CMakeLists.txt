@@ -26,8 +26,8 @@ add_library(logquake_engine_core
   inspect/run_directory.cc
   inspect/setting_difference.cc
   inspect/trace_file.cc
-  serve/endpoint/journal.cc
-  serve/endpoint/visitors.cc
+  endpoint/journal.cc
+  endpoint/visitors.cc
   process/crash_message.cc
   process/first_in_order.cc
   process/message_writer.cc
@@ -146,7 +146,7 @@ logquake_test(engine
     inspect/rule_book_test.cc
     inspect/run_difference_test.cc
     inspect/setting_difference_test.cc
-    serve/endpoint/journal_test.cc
+    endpoint/journal_test.cc
     process/first_in_order_test.cc
     process/processor_time_test.cc
     process/run_all_test.cc

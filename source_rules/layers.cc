@@ -19,7 +19,7 @@ struct Layer {
 constexpr std::string_view shared_by_databases =
     "models/database models/database/values models/database/wire sim sim/base";
 constexpr std::string_view core_engine =
-    "harness/document harness/serve/endpoint harness/scenario harness/process harness/run "
+    "harness/document harness/endpoint harness/scenario harness/process harness/run "
     "harness/inspect reports/* sim sim/base";
 constexpr std::string_view engine = "harness/programs loader CORE_ENGINE";
 // All but the PostgreSQL server.
@@ -40,7 +40,7 @@ constexpr std::string_view platform =
     "scenarios/operations scenarios/database scenarios/zookeeper importers scenarios/common "
     "models/* ENGINE";
 constexpr std::string_view everything =
-    "scenarios/* importers harness/* loader models/* reports/* sim/*";
+    "scenarios/* importers commands/* harness/* loader models/* reports/* sim/*";
 constexpr auto lists = std::to_array<std::pair<std::string_view, std::string_view>>({
     {"DATABASE", shared_by_databases},
     {"CORE_ENGINE", core_engine},
@@ -209,31 +209,34 @@ constexpr auto layers = std::to_array<Layer>({
     {"models", "CORE_MODELS sim sim/base"},
     {"models/cluster_postgres.cc", "models/* sim sim/base"},
     {"harness/document", "reports/* sim sim/base"},
-    {"harness/serve/endpoint", "harness/document sim sim/base"},
-    {"harness/scenario", "harness/serve/endpoint harness/document reports/* sim sim/base"},
+    {"harness/endpoint", "harness/document sim sim/base"},
+    {"harness/scenario", "harness/endpoint harness/document reports/* sim sim/base"},
     {"harness/process", "reports/* sim sim/base"},
     {"loader", ""},
     {"harness/programs", "loader sim sim/base"},
     {"harness/run",
      "harness/programs/program_host.h "
-     "harness/scenario harness/serve/endpoint harness/document harness/process reports/* sim "
+     "harness/scenario harness/endpoint harness/document harness/process reports/* sim "
      "sim/base"},
     {"harness/run/allow_programs.cc", "ENGINE"},
     {"harness/run/program_preflight.cc", "ENGINE"},
     {"harness/inspect",
      "harness/run harness/scenario harness/document reports/* sim "
      "sim/base"},
-    {"harness/campaign", "harness/shrink ENGINE"},
-    {"harness/advise", "harness/campaign harness/shrink ENGINE"},
-    {"harness/confirm", "harness/campaign harness/shrink ENGINE"},
+    {"harness/hunt", "harness/shrink ENGINE"},
+    {"commands/advise", "harness/hunt harness/shrink ENGINE"},
+    {"commands/confirm", "harness/hunt harness/shrink ENGINE"},
     {"harness/steps", "ENGINE"},
-    {"harness/play", "harness/advise harness/lesson harness/shrink harness/steps ENGINE"},
-    {"harness/serve", "harness/play harness/steps ENGINE"},
-    {"harness/lesson", "harness/shrink ENGINE"},
+    {"commands/play", "commands/advise commands/lesson harness/shrink harness/steps ENGINE"},
+    {"commands/serve", "harness/serve commands/play harness/steps ENGINE"},
+    {"commands/lesson", "harness/shrink ENGINE"},
     {"harness/linearizability", "ENGINE"},
     {"harness/shrink", "ENGINE"},
-    {"harness/testing", "harness/campaign harness/shrink harness/steps ENGINE"},
-    {"harness/cli", "harness/* ENGINE"},
+    {"harness/testing", "harness/hunt harness/shrink harness/steps ENGINE"},
+    // Public headers, which keep their documented paths. Their code is in commands/.
+    {"harness/cli", "ENGINE"},
+    {"harness/serve", "sim/base"},
+    {"commands/cli", "commands/* harness/* ENGINE"},
     {"importers", "harness/document CORE_MODELS sim/base"},
     // Inside each system, `stages` applies as well.
     {"scenarios/gossip", "models/gossip/* ENGINE"},
@@ -258,12 +261,13 @@ constexpr auto layers = std::to_array<Layer>({
      "scenarios/connect scenarios/kafka scenarios/database scenarios/zookeeper importers "
      "scenarios/queue/excuses.h PROGRAM_FACTS CORE"},
     {"scenarios/real_database", "PLATFORM"},
-    {"scenarios/real", "scenarios/real_database harness/confirm PLATFORM"},
+    {"scenarios/real_kafka", "scenarios/real_database commands/confirm PLATFORM"},
     {"scenarios/effects", "PLATFORM"},
-    {"scenarios/kits", "scenarios/effects scenarios/real scenarios/real_database PLATFORM"},
+    {"scenarios/kits", "scenarios/effects scenarios/real_kafka scenarios/real_database PLATFORM"},
     {"scenarios/excuse_tests", "ALL"},
-    {"app/init", "scenarios/* importers models/* harness/cli ENGINE"},
-    {"app/test", "app/init scenarios/* importers models/* harness/campaign harness/cli ENGINE"},
+    {"app/init", "scenarios/* importers models/* commands/cli harness/cli ENGINE"},
+    {"app/service_test",
+     "app/init scenarios/* importers models/* harness/hunt commands/cli harness/cli ENGINE"},
     {"app", "app/* ALL"},
     {"logquake", "ALL"},
     {"property_tests", "ALL logquake"},
@@ -320,9 +324,11 @@ bool is_test(std::string_view path) {
 // The rooms of one model, or of the engine: a test of one may stand on all of them.
 bool are_of_one_house(std::string_view path, std::string_view other) {
   // The command line needs some kit to be tested with.
-  if (lies_in(path, "harness/cli") && lies_in(other, "scenarios/gossip")) return true;
+  if (lies_in(path, "commands/cli") && lies_in(other, "scenarios/gossip")) return true;
   if (lies_in(path, "scenarios"))
-    return lies_in(other, "scenarios") || lies_in(other, "importers") || lies_in(other, "harness");
+    return lies_in(other, "scenarios") || lies_in(other, "importers") ||
+           lies_in(other, "harness") || lies_in(other, "commands");
+  if (lies_in(path, "commands")) return lies_in(other, "commands") || lies_in(other, "harness");
   for (const auto* house : {"harness", "reports"}) {
     if (lies_in(path, house)) return lies_in(other, house);
   }
@@ -356,10 +362,10 @@ struct Door {
 
 constexpr std::array<Door, 27> doors{{
     {"librdkafka/", "conformance/clients/ examples/", false},
-    {"boost/asio", "harness/serve/ scenarios/user_programs/workloads/", false},
+    {"boost/asio", "commands/serve/ scenarios/user_programs/workloads/", false},
     {"boost/beast/",
-     "harness/serve/ scenarios/user_programs/workloads/ scenarios/connect/wire/rest_protocol.cc "
-     "scenarios/real/world/rest_port.cc",
+     "commands/serve/ scenarios/user_programs/workloads/ scenarios/connect/wire/rest_protocol.cc "
+     "scenarios/real_kafka/world/rest_port.cc",
      false},
     {"boost/context/",
      "sim/schedule/stack_jump.h conformance/database/sessions. models/postgres/sql/", false},
@@ -376,11 +382,11 @@ constexpr std::array<Door, 27> doors{{
      "reports/machine/json_report.cc reports/story/field_values.cc reports/html/page_data.cc "
      "models/connect/data/json.cc sim/base/json_text.cc "
      "models/broker/zookeeper/zookeeper_schema.cc "
-     "harness/ scenarios/ importers/ app/",
+     "harness/ commands/ scenarios/ importers/ app/",
      true},
     {"toml++/", "harness/document/document.cc", false},
     {"yaml.h", "importers/yaml.cc", false},
-    {"CLI/", "harness/cli/", false},
+    {"CLI/", "commands/cli/", false},
     {"gtest/", "sim/testing/ harness/testing/ examples/", true},
     {"gmock/", "sim/testing/ examples/", true},
     {"rapidcheck", "sim/testing/ harness/testing/ property_tests/ examples/", true},
@@ -388,7 +394,7 @@ constexpr std::array<Door, 27> doors{{
     {"valgrind/", "sim/schedule/fiber.cc", false},
     {"zlib.h",
      "sim/base/crc.cc harness/run/program_journal.cc reports/html/deflate.cc "
-     "harness/play/run_link.cc "
+     "commands/play/run_link.cc "
      "models/protocol/wire/compression.cc",
      true},
     {"lz4.h", "models/protocol/wire/compression.cc sim/disk/file_bytes.cc", false},

@@ -122,7 +122,7 @@ class Judge {
       report(at, word, "its result is the library's affair: use Random");
     // std::map<Node*, ...> and std::set<Node*>: addresses decide the order.
     if (in_std && (word == "map" || word == "set") && text(at + 1) == "<") pointer_key(at + 2);
-    if (contains(containers, word) && file_.path.find("_test") == std::string::npos &&
+    if (contains(containers, word) && file_.path.find("_test.") == std::string::npos &&
         text(at + 1) == "<" && !is_closing_map(at))
       connection_owner(at + 2);
   }
@@ -221,8 +221,8 @@ Problems check_output(const Sources& files) {
       {"stdout", "stderr", "cout", "cerr", "clog", "printf", "puts"});
   Problems problems;
   for (const auto& file : files) {
-    if (!file.path.starts_with("harness/cli/") || file.path.ends_with("_test.cc") ||
-        file.path == "harness/cli/output.cc")
+    if (!file.path.starts_with("commands/cli/") || file.path.ends_with("_test.cc") ||
+        file.path == "commands/cli/output.cc")
       continue;
     for (const auto& token : tokens_of(file)) {
       if (std::ranges::find(streams, token.text) != streams.end())

@@ -26,7 +26,7 @@ Problems check_layers(const Sources& files);
 Problems check_doors(const Sources& files);
 /// In sim, models and reports nothing is named through which chance could enter.
 Problems check_names(const Sources& files);
-/// Commands print through harness/cli/output.h, which escapes.
+/// Commands print through commands/cli/output.h, which escapes.
 Problems check_output(const Sources& files);
 /// Sizes, include guards, notes without an issue.
 Problems check_shape(const Sources& files);

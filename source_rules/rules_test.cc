@@ -147,8 +147,8 @@ TEST(Names, PassOverCommentsAndText) {
       check_names(one("sim/a.cc", "std::map<NodeId, Node*> nodes; int hash; auto n = 1'000'000;"))
           .empty());
   EXPECT_TRUE(check_names(one("models/database/values/value.h", "double real;")).empty());
-  EXPECT_TRUE(
-      check_names(one("harness/cli/a.cc", "auto now = std::chrono::steady_clock::now();")).empty());
+  EXPECT_TRUE(check_names(one("commands/cli/a.cc", "auto now = std::chrono::steady_clock::now();"))
+                  .empty());
 }
 
 TEST(Shape, FailsOnALongFile) {

@@ -66,7 +66,8 @@ Problems check_catalogues(const Sources& files) {
   Problems problems;
   for (const auto& file : files) {
     if (!file.path.starts_with("models/") && !file.path.starts_with("sim/") &&
-        !file.path.starts_with("harness/") && !file.path.starts_with("scenarios/"))
+        !file.path.starts_with("harness/") && !file.path.starts_with("commands/") &&
+        !file.path.starts_with("scenarios/"))
       continue;
     if (file.path.ends_with("_test.cc") || file.path.find("/trial_") != std::string::npos) continue;
     const auto tokens = tokens_of(file);

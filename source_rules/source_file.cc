@@ -8,10 +8,10 @@
 namespace logquake::source_rules {
 namespace {
 
-constexpr std::array<std::string_view, 14> folders{
-    "importers",  "app",          "loader",   "sim",        "logquake",
-    "harness",    "models",       "reports",  "scenarios",  "property_tests",
-    "benchmarks", "source_rules", "examples", "conformance"};
+constexpr std::array<std::string_view, 15> folders{
+    "commands",       "importers",  "app",          "loader",   "sim",
+    "logquake",       "harness",    "models",       "reports",  "scenarios",
+    "property_tests", "benchmarks", "source_rules", "examples", "conformance"};
 
 bool is_word(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';

@@ -13,11 +13,13 @@
 namespace logquake::source_rules {
 namespace {
 
-constexpr auto product_folders = std::to_array<std::string_view>(
-    {"app/", "harness/", "importers/", "loader/", "models/", "reports/", "scenarios/", "sim/"});
+constexpr auto product_folders =
+    std::to_array<std::string_view>({"app/", "commands/", "harness/", "importers/", "loader/",
+                                     "models/", "reports/", "scenarios/", "sim/"});
 
 // Tests may match any text.
-constexpr auto test_paths = std::to_array<std::string_view>({"_test", "testing", "test_guest"});
+constexpr auto test_paths =
+    std::to_array<std::string_view>({"_test.", "_tests/", "testing", "test_guest"});
 
 constexpr auto matching_functions = std::to_array<std::string_view>(
     {"starts_with", "ends_with", "find", "rfind", "has", "has_match", "captured", "all_matches",

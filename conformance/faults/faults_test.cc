@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "harness/confirm/confirmation.h"
+#include "commands/confirm/confirmation.h"
 #include "harness/document/document.h"
 #include "harness/document/json_fields.h"
 #include "harness/scenario/stored_defaults.h"

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "harness/cli/command_line_testing.h"
+#include "commands/cli/command_line_testing.h"
 #include "scenarios/platform/kafka_kit.h"
 
 namespace logquake::scenario {

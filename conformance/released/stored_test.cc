@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "harness/cli/command_line_testing.h"
+#include "commands/cli/command_line_testing.h"
 #include "scenarios/kits/services_kit.h"
 #include "scenarios/platform/kafka_kit.h"
 #include "scenarios/zookeeper/zookeeper_kit.h"

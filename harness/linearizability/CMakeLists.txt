@@ -11,7 +11,7 @@ set_target_properties(logquake_linearizability PROPERTIES EXPORT_NAME linearizab
 logquake_public_headers(logquake_linearizability)
 target_link_libraries(logquake_linearizability PUBLIC logquake::engine PRIVATE logquake::warnings)
 
-logquake_test(campaign
+logquake_test(hunt
   SOURCES
     counterexample_test.cc
     judgement_property_test.cc

@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
+#include "harness/endpoint/journal.h"
+#include "harness/endpoint/visitors.h"
 #include "harness/scenario/scenario.h"
-#include "harness/serve/endpoint/journal.h"
-#include "harness/serve/endpoint/visitors.h"
 #include "sim/fault.h"
 #include "sim/simulation.h"
 #include "sim/trace/kernel_facts.h"

@@ -1,7 +1,7 @@
 #include "harness/run/stage_sight.h"
 
+#include "harness/endpoint/facts.h"
 #include "harness/run/state_reader.h"
-#include "harness/serve/endpoint/facts.h"
 
 namespace logquake::scenario {
 namespace {

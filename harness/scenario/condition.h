@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "harness/serve/endpoint/sight.h"
+#include "harness/endpoint/sight.h"
 #include "sim/base/result.h"
 #include "sim/base/time.h"
 

@@ -1,4 +1,4 @@
-// What a folder of scenarios may hold besides: the exam paper, see harness/campaign/exam_paper.h.
+// What a folder of scenarios may hold besides: the exam paper, see harness/hunt/exam_paper.h.
 #pragma once
 
 #include <string_view>

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "harness/endpoint/facts.h"
 #include "harness/scenario/run_facts.h"
-#include "harness/serve/endpoint/facts.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {

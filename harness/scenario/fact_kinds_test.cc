@@ -11,7 +11,7 @@ namespace {
 
 TEST(FactKinds, AreAllThatKernelAndRunnerDeclare) {
   EXPECT_EQ(common_fact_kinds(),
-            declared_fact_kinds({"sim/trace/kernel_facts.h", "harness/serve/endpoint/facts.h",
+            declared_fact_kinds({"sim/trace/kernel_facts.h", "harness/endpoint/facts.h",
                                  "harness/scenario/run_facts.h"}));
 }
 

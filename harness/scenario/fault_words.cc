@@ -5,9 +5,9 @@
 #include <type_traits>
 #include <utility>
 
+#include "harness/endpoint/facts.h"
 #include "harness/scenario/fact_kinds.h"
 #include "harness/scenario/fault_reader.h"
-#include "harness/serve/endpoint/facts.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/suggestion.h"

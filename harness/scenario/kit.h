@@ -15,11 +15,11 @@
 #include <vector>
 
 #include "harness/document/table_reader.h"
+#include "harness/endpoint/door.h"
+#include "harness/endpoint/sight.h"
 #include "harness/scenario/checker.h"
 #include "harness/scenario/choice.h"
 #include "harness/scenario/remedy.h"
-#include "harness/serve/endpoint/door.h"
-#include "harness/serve/endpoint/sight.h"
 #include "reports/link_status.h"
 #include "reports/pipeline_view.h"
 #include "reports/seen_program.h"

@@ -9,13 +9,13 @@
 #include <vector>
 
 #include "harness/document/value.h"
+#include "harness/endpoint/journal.h"
 #include "harness/scenario/catalog.h"
 #include "harness/scenario/checker.h"
 #include "harness/scenario/fault_mix.h"
 #include "harness/scenario/healing.h"
 #include "harness/scenario/kit.h"
 #include "harness/scenario/swarm.h"
-#include "harness/serve/endpoint/journal.h"
 #include "sim/base/result.h"
 #include "sim/base/time.h"
 #include "sim/fault.h"

@@ -20,7 +20,7 @@ target_link_libraries(logquake_shrink
   PUBLIC logquake::engine
   PRIVATE logquake::warnings nlohmann_json::nlohmann_json)
 
-logquake_test(campaign
+logquake_test(hunt
   SOURCES
     document_path_test.cc
     fewer_steps_test.cc

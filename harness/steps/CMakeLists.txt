@@ -13,7 +13,7 @@ logquake_library(steps
   PUBLIC logquake::engine
   PRIVATE nlohmann_json::nlohmann_json)
 
-logquake_test(campaign
+logquake_test(hunt
   SOURCES
     attack_schedule_test.cc
     live_verdict_test.cc

@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "harness/document/document_secrets.h"
+#include "harness/endpoint/facts.h"
 #include "harness/run/stage_sight.h"
 #include "harness/scenario/fault_words.h"
-#include "harness/serve/endpoint/facts.h"
 #include "reports/plain_text.h"
 #include "sim/base/ascii.h"
 #include "sim/base/display_width.h"

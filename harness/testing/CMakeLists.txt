@@ -9,9 +9,9 @@ set_target_properties(logquake_scenario_testing PROPERTIES EXPORT_NAME scenario_
 logquake_public_headers(logquake_scenario_testing)
 target_link_libraries(logquake_scenario_testing
   PUBLIC logquake::engine logquake::shrink logquake::steps rapidcheck rapidcheck_gtest GTest::gtest
-  PRIVATE logquake::campaign logquake::warnings)
+  PRIVATE logquake::hunt logquake::warnings)
 
-logquake_test(campaign
+logquake_test(hunt
   SOURCES
     hunt_passes_test.cc
     property_size_test.cc

@@ -4,9 +4,9 @@
 #include <filesystem>
 #include <optional>
 
-#include "harness/campaign/hunt.h"
-#include "harness/campaign/hunt_text.h"
-#include "harness/campaign/program_runs.h"
+#include "harness/hunt/hunt.h"
+#include "harness/hunt/hunt_text.h"
+#include "harness/hunt/program_runs.h"
 #include "harness/process/usable_processors.h"
 #include "harness/run/allow_programs.h"
 #include "harness/run/program_preflight.h"

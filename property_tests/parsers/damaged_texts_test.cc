@@ -6,11 +6,11 @@
 #include <fstream>
 #include <iterator>
 
-#include "harness/campaign/hunt_directory.h"
-#include "harness/campaign/hunt_log.h"
-#include "harness/campaign/shard.h"
-#include "harness/cli/settings.h"
+#include "commands/cli/settings.h"
 #include "harness/document/document.h"
+#include "harness/hunt/hunt_directory.h"
+#include "harness/hunt/hunt_log.h"
+#include "harness/hunt/shard.h"
 #include "harness/run/run_name.h"
 #include "harness/run/runner.h"
 #include "harness/scenario/catalog.h"

@@ -4,8 +4,8 @@
 #include <memory>
 #include <string>
 
-#include "harness/serve/endpoint/door.h"
-#include "harness/serve/endpoint/site_check.h"
+#include "harness/endpoint/door.h"
+#include "harness/endpoint/site_check.h"
 
 namespace logquake::scenario {
 

@@ -128,7 +128,7 @@ void read_connect(TableReader& root, KafkaPlan& plan) {
   plan.cluster.connect_workers = static_cast<int>(table->integer("workers", 1, 1, most_workers));
   const auto properties = settings_text(*table, "properties");
   for (const auto* key : {"runtime", "plugins", "debezium_release"})
-    table->know(key);  // read by scenarios/real
+    table->know(key);  // read by scenarios/real_kafka
   // A real worker judges its own settings, and those of its connectors.
   const bool is_real = runs_real_code(root.table_value(), "connect");
   plan.worker_text = read_properties(properties.text);

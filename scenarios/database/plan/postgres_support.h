@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "harness/serve/endpoint/door.h"
+#include "harness/endpoint/door.h"
 #include "models/cluster.h"
 #include "models/database/values/sql_error.h"
 #include "sim/base/setting_table.h"

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "harness/serve/endpoint/door.h"
+#include "harness/endpoint/door.h"
 #include "scenarios/effects/plan/effect.h"
 #include "scenarios/user_programs/plan/program_plan.h"
 

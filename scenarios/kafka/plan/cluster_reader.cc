@@ -58,7 +58,7 @@ void read_cluster(TableReader& root, KafkaPlan& plan) {
   cluster.brokers = static_cast<int>(table->integer("brokers", 3, 1, most_brokers));
   read_racks(*table, plan);
   for (const auto* key : {"runtime", "placement", "log_level", "release"})
-    table->know(key);                                   // read by scenarios/real
+    table->know(key);                                   // read by scenarios/real_kafka
   static_cast<void>(table->boolean("assumed", false));  // read by scenarios/platform
   if (table->has("release") && table->text("runtime") != "real")
     root.problems().notice_in(

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "harness/endpoint/sight.h"
 #include "harness/scenario/kit.h"
 #include "harness/scenario/platform_state.h"
-#include "harness/serve/endpoint/sight.h"
 #include "models/kraft/facts.h"
 
 namespace logquake::scenario {

@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "harness/serve/endpoint/door.h"
+#include "harness/endpoint/door.h"
 #include "models/broker/release.h"
 #include "models/protocol/envelope.h"
 #include "scenarios/kafka/wire/topic_ids.h"

@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "harness/serve/endpoint/door.h"
+#include "harness/endpoint/door.h"
 #include "models/broker/release.h"
 #include "scenarios/kafka/wire/broker_security.h"
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "harness/endpoint/sight.h"
 #include "harness/scenario/platform_state.h"
-#include "harness/serve/endpoint/sight.h"
 #include "scenarios/kafka/views/cluster_view.h"
 #include "sim/trace/fact.h"
 

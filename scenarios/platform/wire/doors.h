@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "harness/serve/endpoint/door.h"
+#include "harness/endpoint/door.h"
 #include "scenarios/common/plan/kafka_plan.h"
 
 namespace logquake::scenario {

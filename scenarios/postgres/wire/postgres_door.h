@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "harness/serve/endpoint/door.h"
+#include "harness/endpoint/door.h"
 #include "models/cluster.h"
 
 namespace logquake::scenario {

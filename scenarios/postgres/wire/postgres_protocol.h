@@ -4,7 +4,7 @@
 
 #include <memory>
 
-#include "harness/serve/endpoint/door.h"
+#include "harness/endpoint/door.h"
 
 namespace logquake::scenario {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "harness/serve/endpoint/door.h"
+#include "harness/endpoint/door.h"
 
 namespace logquake::scenario::traffic {
 

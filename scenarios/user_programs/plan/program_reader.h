@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "harness/document/table_reader.h"
-#include "harness/serve/endpoint/door.h"
+#include "harness/endpoint/door.h"
 #include "scenarios/user_programs/plan/program_plan.h"
 
 namespace logquake::scenario {

@@ -1,7 +1,7 @@
 // The schema registry as programs reach it.
 #pragma once
 
-#include "harness/serve/endpoint/door.h"
+#include "harness/endpoint/door.h"
 
 namespace logquake::scenario {
 

@@ -1,7 +1,7 @@
 // ZooKeeper's client port for real clients, four-letter words included. Source: Z-WP-1 to 14, Z-4L-1.
 #pragma once
 
-#include "harness/serve/endpoint/door.h"
+#include "harness/endpoint/door.h"
 
 namespace logquake::scenario {
 

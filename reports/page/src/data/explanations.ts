@@ -1,5 +1,5 @@
 // The explanation of a harm in Korean: what happened, why, and what to do. The frames of reports/judge/harm_explanation.cc
-// and harness/advise are translated apart from what they contain, so a cause needs one entry for all of them.
+// and commands/advise are translated apart from what they contain, so a cause needs one entry for all of them.
 
 import cause_names from "../cause_names.ko.json";
 import causes from "../causes.ko.json";

@@ -3,7 +3,7 @@
 // for what was found there, {?name} for its own translation where there is one, and {*name} for that too, but without
 // one the pattern does not fit. {!name} is like {*name}, but also takes a name or a setting, which stays as it is.
 
-import findings from "../../../../harness/lesson/findings.ko.json";
+import findings from "../../../../commands/lesson/findings.ko.json";
 import document from "../document.ko.json";
 import faults from "../faults.ko.json";
 

@@ -1,4 +1,4 @@
-// The page's way to the simulator: over HTTP to `logquake play`, or to a web worker. harness/play/playground.cc answers.
+// The page's way to the simulator: over HTTP to `logquake play`, or to a web worker. commands/play/playground.cc answers.
 
 import type { Bilingual } from "../data/block";
 import { parsed } from "../data/run";

@@ -1,0 +1,182 @@
+#include "app/service_test/finding_list.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "reports/deviation_text.h"
+#include "scenarios/effects/ledger/acceptance.h"
+#include "sim/base/contains.h"
+#include "sim/base/format.h"
+#include "sim/base/text.h"
+
+namespace logquake::scenario::service_test {
+namespace {
+
+/// Its differences without their numbers, and without the input.
+std::vector<report::Difference> signature_of(const Deviation& deviation) {
+  std::vector<report::Difference> all;
+  for (const auto& each : effects::acceptances_of(deviation))
+    all.insert(all.end(), each.differences.begin(), each.differences.end());
+  for (auto& each : all) {
+    if (each.found.starts_with('>') || parse_number<double>(each.found)) each.found.clear();
+  }
+  return all;
+}
+
+bool is_same_bug(const FindingList::Entry& known, const FindingList::Entry& next) {
+  if (!known.checker.empty() || !next.checker.empty()) return known.checker == next.checker;
+  if (known.failure.kind != next.failure.kind) return false;
+  const bool is_alike = signature_of(known.failure) == signature_of(next.failure);
+  const bool is_same_step = known.input == next.input && known.step == next.step && next.step > 0;
+  if (next.failure.kind == Deviation::Kind::duplicated) {
+    // A request that is executed again duplicates all that follows it.
+    if (known.cure == Cure::honour_key || next.cure == Cure::honour_key)
+      return known.cure == next.cure && known.input == next.input;
+    return is_alike || is_same_step;
+  }
+  if (next.cure == Cure::unknown) return true;
+  if (next.cure == Cure::earliest_at_first || next.cure == Cure::acks_all)
+    return known.cure == next.cure && known.program == next.program;
+  if (next.failure.kind == Deviation::Kind::race)
+    return known.cure == next.cure && known.program == next.program && (is_same_step || is_alike);
+  // Each is accepted by itself. But one swallowed error loses whatever comes after it.
+  if (next.failure.kind != Deviation::Kind::stuck &&
+      (known.failure.is_diverted() || next.failure.is_diverted()))
+    return is_alike;
+  // Which of several writes is missing depends on the fault, and so does the wording of the fix.
+  const bool is_half_done = next.failure.kind == Deviation::Kind::half_done;
+  return (known.cure == next.cure || is_half_done) && known.program == next.program &&
+         (is_alike || known.example.plan.inputs.back().sample.title() ==
+                          next.example.plan.inputs.back().sample.title());
+}
+
+}  // namespace
+
+FindingList::Entry FindingList::entry_of(const Deviation& failure, const Attempt& attempt) const {
+  Entry entry{.failure = failure,
+              .cure = attempt.cure(failure),
+              .program = attempt.program,
+              .example = attempt.trial,
+              .input = result_.inputs.size() - 1,
+              .step = attempt.step};
+  if (failure.differences.empty()) return entry;
+  const auto hit = static_cast<std::size_t>(std::max<std::int64_t>(attempt.step, 1) - 1);
+  const auto* writer = writer_of(failure.differences.front().place, steps_, hit);
+  if (writer == nullptr) return entry;
+  const bool is_repeated_work =
+      failure.kind == Deviation::Kind::race &&
+      (attempt.step == 0 || (entry.cure == Cure::claim_rows && writer->program == attempt.program));
+  // The line of a response says nothing about what is missing after it.
+  const bool is_at_reply = attempt.step > 0 && steps_.at(hit).kind == Step::Kind::reply;
+  if (failure.kind == Deviation::Kind::duplicated || is_repeated_work || is_at_reply) {
+    entry.step = writer - steps_.data() + 1;
+    if (entry.program.empty()) entry.program = writer->program;
+  }
+  return entry;
+}
+
+std::int64_t FindingList::number_of(const Entry& failure) const {
+  const auto found = std::ranges::find_if(
+      entries_, [&failure](const Entry& each) { return is_same_bug(each, failure); });
+  return found == entries_.end() ? 0 : found - entries_.begin() + 1;
+}
+
+bool FindingList::has_new_harm(const TrialResult& run) const {
+  return (!run.checker.empty() && number_of({.checker = run.checker}) == 0) ||
+         std::ranges::any_of(run.deviations, [this](const Deviation& each) {
+           return each.is_failure() && number_of(entry_of(each, {})) == 0;
+         });
+}
+
+std::int64_t FindingList::add(Entry failure, const std::string& state, const Attempt& attempt) {
+  const auto& deviation = failure.failure;
+  if (const auto number = number_of(failure); number > 0) {
+    const auto at = static_cast<std::size_t>(number) - 1;
+    if (result_.findings[at].fault != attempt.fault)
+      add_once(result_.findings[at].other_faults, attempt.fault);
+    // One write may duplicate several places, and the finding names each.
+    const bool adds_place = deviation.kind == Deviation::Kind::duplicated &&
+                            !contains(entries_[at].places, deviation.differences.front().place);
+    if (adds_place) {
+      entries_[at].places.push_back(deviation.differences.front().place);
+      result_.findings[at].state += ", and " + state;
+    }
+    // Another input may have the same outcome. A different one must be seen before it is accepted.
+    if (!entries_[at].acceptances.empty() &&
+        (adds_place || signature_of(entries_[at].failure) == signature_of(deviation))) {
+      for (const auto& each : effects::acceptances_of(deviation))
+        add_once(entries_[at].acceptances, each);
+    }
+    return number;
+  }
+  TestFinding finding{.harm = "violated",
+                      .checker = failure.checker,
+                      .input = attempt.trial.plan.inputs.back().title(),
+                      .step = attempt.step,
+                      .fault = attempt.fault,
+                      .state = state,
+                      .program = attempt.program,
+                      .interleaving = attempt.interleaving};
+  if (failure.checker.empty()) {
+    finding.kind = deviation.kind;
+    finding.harm = name_of(deviation.kind);
+    finding.checker = report::effects_checker;
+    if (!deviation.differences.empty()) {
+      failure.places = {deviation.differences.front().place};
+      finding.place = report::place_text(failure.places.front());
+    }
+    if (!deviation.lost_by.empty())
+      finding.state += format("; a server lost it ({})", deviation.lost_by);
+    finding.cure = text_of(failure.cure == Cure::unknown ? general_cure(deviation) : failure.cure);
+    if (failure.cure != Cure::learn_again) failure.acceptances = effects::acceptances_of(deviation);
+  } else if (failure.cure == Cure::skip_malformed) {
+    finding.cure = text_of(failure.cure);
+  }
+  result_.findings.push_back(std::move(finding));
+  entries_.push_back(std::move(failure));
+  return std::ssize(entries_);
+}
+
+FaultOutcome FindingList::record(const TrialResult& run, const Attempt& attempt) {
+  FaultOutcome outcome{attempt.fault, "ok"};
+  bool has_outcome = false;
+  const auto note = [&](std::string_view name, const std::string& state, std::int64_t finding) {
+    if (!std::exchange(has_outcome, true))
+      outcome = {attempt.fault, std::string(name), state, finding};
+  };
+  const Deviation* last = nullptr;
+  for (const auto& each : run.deviations) {
+    // Later inputs of the same run mostly show the same bug in another form.
+    if (!each.is_failure() || (last != nullptr && last->kind == each.kind && !each.is_diverted()))
+      continue;
+    last = &each;
+    const auto state = report::state_text(each);
+    note(name_of(each.kind), state, add(entry_of(each, attempt), state, attempt));
+  }
+  if (!run.checker.empty()) {
+    auto entry = entry_of({}, attempt);
+    entry.checker = run.checker;
+    note("violated", run.violation, add(std::move(entry), run.violation, attempt));
+  }
+  if (!has_outcome && !run.doubt.empty()) {
+    if (doubted_.insert(run.doubt).second)
+      result_.doubts.push_back(run.is_interrupted ? run.doubt
+                                                  : format("{}: {}", attempt.fault, run.doubt));
+    note(name_of(Deviation::Kind::undecided), run.doubt, 0);
+  }
+  for (const auto& each : run.deviations) {
+    if (each.kind <= Deviation::Kind::undecided) continue;
+    note(name_of(each.kind), report::state_text(each), 0);
+    if (contains(remarked_, signature_of(each))) continue;
+    remarked_.push_back(signature_of(each));
+    add_once(result_.remarks,
+             each.kind == Deviation::Kind::repeated
+                 ? format("an input is repeated in {} if {}",
+                          report::place_text(each.differences.front().place), attempt.fault)
+                 : format("if {}, an input has an outcome that is allowed: {}", attempt.fault,
+                          report::state_text(each)));
+  }
+  return outcome;
+}
+
+}  // namespace logquake::scenario::service_test

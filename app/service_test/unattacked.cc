@@ -1,0 +1,50 @@
+#include "app/service_test/unattacked.h"
+
+#include <algorithm>
+
+#include "scenarios/common/nodes.h"
+#include "sim/base/contains.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario::service_test {
+
+using effects::tables_at;
+using effects::text_at;
+
+std::vector<std::string> unattacked_parts(const std::vector<Step>& steps, const Observation& calm,
+                                          const Value& scenario) {
+  std::vector<std::string> parts;
+  for (const auto& step : steps) {
+    if (step.kind == Step::Kind::produce && !contains(calm.replicated_topics, step.topic))
+      add_once(parts,
+               format("a new leader for topic {}, which has one replica: its broker only restarts",
+                      step.topic));
+    if (step.kind == Step::Kind::source || step.kind == Step::Kind::stream)
+      add_once(parts, format("faults of {} other than a kill: `hunt` tries those", step.program));
+    for (const auto& program : tables_at(scenario, "program")) {
+      if (effects::is_spared(program) && topic_part(step.peer) == text_at(program, "name"))
+        add_once(parts, format("a crash of {}, which faults spare", topic_part(step.peer)));
+    }
+  }
+  for (const auto& service : tables_at(scenario, "service"))
+    parts.push_back(
+        format("faults of the scripted service {}: `hunt` tries those", text_at(service, "name")));
+  return parts;
+}
+
+std::vector<std::string> servers_with_standby(const Value& scenario) {
+  const auto or_first = [](const std::string& server) {
+    return server.empty() ? "database-1" : server;
+  };
+  std::vector<std::string> servers;
+  for (const auto& replica : tables_at(scenario, "replica")) {
+    const auto primary = or_first(text_at(replica, "of"));
+    const auto is_it = [&](const Value& each) {
+      return text_at(each, "engine") == "postgres" && or_first(text_at(each, "server")) == primary;
+    };
+    if (std::ranges::any_of(tables_at(scenario, "database"), is_it)) add_once(servers, primary);
+  }
+  return servers;
+}
+
+}  // namespace logquake::scenario::service_test

@@ -1,0 +1,42 @@
+#include "commands/advise/example.h"
+
+#include <utility>
+
+#include "commands/advise/evidence.h"
+#include "commands/advise/symptoms.h"
+#include "commands/advise/trigger.h"
+
+namespace logquake::scenario::advice {
+
+std::optional<Example> example_of(Experiments& experiments, const Symptom& symptom,
+                                  const Sample& failing, const std::string& name, bool shrinks,
+                                  std::vector<NamedFile>& files) {
+  const auto* seen = with_fewest_faults(failing);
+  if (!shrinks && seen->fault_summary.count > 1) {
+    const auto whole = experiments.written_out(*seen);
+    if (!whole) return std::nullopt;
+    for (auto& file : files_of_scenario(*whole, name)) files.push_back(std::move(file));
+    return Example{seen->run.seed,
+                   name,
+                   seen->faults,
+                   seen->fault_summary,
+                   {},
+                   is_traced(symptom) ? "traced" : "unknown",
+                   false};
+  }
+  const auto witness = with_needed_faults(experiments, symptom, *seen);
+  if (!witness) return std::nullopt;
+
+  for (auto& file : files_of_scenario(witness->scenario, name)) files.push_back(std::move(file));
+  Example example{seen->run.seed, name, witness->run->faults, witness->run->fault_summary};
+  example.evidence = is_traced(symptom)         ? "traced"
+                     : experiments.is_stopped() ? "unknown"
+                                                : "tested";
+  if (!is_traced(symptom) || example.faults.empty())
+    example.workloads = needed_workloads(experiments, symptom, *witness);
+  if (!is_traced(symptom) && example.faults.empty() && example.workloads.empty())
+    example.evidence = "unknown";
+  return example;
+}
+
+}  // namespace logquake::scenario::advice

@@ -1,0 +1,130 @@
+#include "scenarios/real_kafka/harm_origins.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "harness/scenario/real_databases.h"
+#include "harness/scenario/real_servers.h"
+#include "reports/judge/judge.h"
+#include "reports/stored_names.h"
+#include "scenarios/connect/excuses.h"
+#include "scenarios/kafka/excuses.h"
+#include "sim/base/contains.h"
+#include "sim/base/format.h"
+
+namespace logquake::scenario::real {
+namespace {
+
+/// Causes that a client decides alone, so that any broker would show the same.
+bool is_decided_by_client(std::string_view entry) {
+  constexpr std::array own{causes::at_least_once_commits.name,
+                           causes::early_commit.name,
+                           causes::auto_commit.name,
+                           causes::begins_at_earliest.name,
+                           excuses::begins_at_latest.name,
+                           excuses::no_offset_reset.name,
+                           causes::moved_offsets.name,
+                           causes::rewind.name,
+                           causes::split_key.name,
+                           causes::added_partitions.name,
+                           causes::large_request.name,
+                           excuses::slow_poll.name,
+                           excuses::short_poll_interval.name,
+                           excuses::client_is_gone.name,
+                           excuses::stale_metadata.name,
+                           excuses::long_timeout.name};
+  return contains(own, entry);
+}
+
+/// Whose Kafka client moves the harmed data.
+const char* client_of(const Symptom& harm) {
+  if (harm.stage == "capture" || harm.stage == "copy" || harm.stage == "sink" ||
+      report::connector_of_link(harm.where))
+    return "Connect";
+  return harm.stage == "leads-to" || harm.stage == "outside" ? "application" : "clients";
+}
+
+// A `leads-to` does not say whose code it checks.
+bool has_only_real_applications(const Value& document) {
+  const auto* workloads = document.find("workload");
+  const auto copies = [](const Value& workload) {
+    return workload.find("topics") != nullptr && workload.find("to") != nullptr;
+  };
+  return document.find("program") != nullptr && document.find("service") == nullptr &&
+         document.find("streams") == nullptr &&
+         (workloads == nullptr || std::ranges::none_of(workloads->elements(), copies));
+}
+
+bool is_real_component(const Value& document, std::string_view component) {
+  if (component == "Connect") return runs_real_code(document, "connect");
+  if (component == "database") return has_real_databases(document);
+  if (component == "application") return has_only_real_applications(document);
+  return component == "brokers" || component == "program";
+}
+
+}  // namespace
+
+std::string component_of(const Symptom& harm) {
+  constexpr auto systems =
+      std::to_array<std::pair<std::string_view, const char*>>({{"database.", "database"},
+                                                               {"replica.", "database"},
+                                                               {"postgres.", "database"},
+                                                               {"connect.", "Connect"},
+                                                               {"jdbc.", "Connect"},
+                                                               {"cdc.", "Connect"},
+                                                               {"streams.", "Kafka Streams"},
+                                                               {"queue.", "RabbitMQ"},
+                                                               {"zookeeper.", "ZooKeeper"},
+                                                               {"service.", "application"},
+                                                               {"job.", "application"},
+                                                               {"http.", "application"},
+                                                               {"program", "program"}});
+  if (harm.stage == "commit" || harm.stage == "replicate" || harm.where == report::failed_statement)
+    return "database";
+  for (const auto& [prefix, component] : systems) {
+    if (harm.entry.starts_with(prefix)) return component;
+  }
+  if (is_decided_by_client(harm.entry) || harm.entry == report::dead_link_checker)
+    return client_of(harm);
+  if (harm.entry.starts_with("kafka.") || harm.stage == "produce") return "brokers";
+  return harm.stage == "leads-to" ? "application" : "unknown";
+}
+
+std::string why_unobservable(const Value& document, const Symptom& harm) {
+  constexpr auto followed = std::to_array<std::string_view>(
+      {"produce", "consume", "commit", "capture", "copy", "leads-to", "availability"});
+  const auto component = component_of(harm);
+  if (component != "unknown" && !is_real_component(document, component))
+    return format("its cause is in a part that stays a model: {}", component);
+  if (harm.stage == "checkers")
+    return component == "program" || harm.entry == report::dead_link_checker
+               ? ""
+               : "only a checker of the models' inner state sees it";
+  if (!contains(followed, harm.stage))
+    return format("flows of the kind \"{}\" are not followed on real servers", harm.stage);
+  return component == "unknown" ? "its cause is not known, and may be in a part that stays a model"
+                                : "";
+}
+
+bool are_same_cause(const std::string& entry, const std::string& other) {
+  // From outside, a repeated row does not show which of two connectors has repeated it.
+  constexpr std::array repeats{excuses::at_least_once.name, causes::at_least_once_offsets.name,
+                               causes::sink_restart.name, causes::source_restart.name};
+  return entry == other || (contains(repeats, entry) && contains(repeats, other));
+}
+
+// The evidence for each exact cause is an event inside a broker.
+bool may_show_as(const std::string& exact, const std::string& seen) {
+  using Causes = std::pair<std::string_view, std::string_view>;
+  constexpr auto general =
+      std::to_array<Causes>({{excuses::expired_offset.name, causes::begins_at_earliest.name},
+                             {excuses::expired_offset.name, excuses::begins_at_latest.name},
+                             {excuses::slow_poll.name, causes::at_least_once_commits.name},
+                             {causes::too_few_in_sync.name, causes::client_error.name},
+                             {excuses::slow_transaction.name, causes::client_error.name},
+                             {causes::expired_transactional_id.name, causes::client_error.name}});
+  return contains(general, Causes(exact, seen));
+}
+
+}  // namespace logquake::scenario::real

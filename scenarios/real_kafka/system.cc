@@ -1,0 +1,152 @@
+#include "scenarios/database/system.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "harness/scenario/real_servers.h"
+#include "scenarios/kafka/excuses.h"
+#include "scenarios/platform/world/server_runtime.h"
+#include "scenarios/postgres/system.h"
+#include "scenarios/program_traffic/system.h"
+#include "scenarios/queue/system.h"
+#include "scenarios/real_database/databases_world.h"
+#include "scenarios/real_kafka/harm_origins.h"
+#include "scenarios/real_kafka/install.h"
+#include "scenarios/real_kafka/ledger/outside_ledger.h"
+#include "scenarios/real_kafka/plan/installed_code.h"
+#include "scenarios/real_kafka/system.h"
+#include "scenarios/real_kafka/translation.h"
+#include "scenarios/real_kafka/world/broker_messages.h"
+#include "scenarios/real_kafka/world/placed_servers.h"
+#include "scenarios/real_kafka/world/real_world.h"
+#include "scenarios/real_kafka/world/recovery_watch.h"
+#include "scenarios/user_programs/system.h"
+
+namespace logquake::scenario {
+namespace {
+
+class RealServersPart : public Part, public ServerRuntime {
+ public:
+  RealServersPart(TableReader& root, const SharedSetup& setup)
+      : real_(real::read_real_plan(root, setup.plan)), setup_(setup) {}
+
+  bool add_workload(const std::string& /*type*/, TableReader& /*parameters*/) override {
+    return false;
+  }
+  bool add_checker(const std::string& /*name*/, TableReader& /*parameters*/,
+                   std::optional<CheckerFactory>& /*made*/) override {
+    return false;
+  }
+  std::vector<CheckerFactory> checkers() const override {
+    if (!is_active()) return {};
+    return {real::read_back_checker(), real::recovery_checker()};
+  }
+  void add_targets(FaultTargets& targets) const override {
+    if (real_.has_real_brokers) targets.actions.emplace_back(real::unregister_broker_action);
+  }
+  // A consumer's session timeout, and the silence after which a missing row counts as lost.
+  Duration further_settle() const override {
+    return is_active() && !setup_.plan.operations.connectors.empty() ? 180s : 0s;
+  }
+
+  void rehearse(const Value& document, Problems& problems) const override {
+    for (const auto& folder : real_.has_real_workers ? real_.plugins : std::vector<std::string>()) {
+      if (std::error_code ignored; !std::filesystem::is_directory(folder, ignored))
+        problems.add(document.find("connect")->find("plugins")->place,
+                     format("connect.plugins: expected a folder with connector plugins, but there "
+                            "is no folder {}",
+                            folder));
+    }
+  }
+
+  bool is_active() const override {
+    return real_.has_real_brokers || real_.has_real_workers || real_.is_observed;
+  }
+
+  bool admit_checker(const std::string& name) override {
+    if (name == real::read_back_name || name == real::recovery_name ||
+        name == real_database::recovery_checker_name)
+      return true;
+    if (name == ledger::leads_to_name) return false;  // read-back judges these
+    for (const auto& system : {database_system(), postgres_system(), queue_system(),
+                               programs_system(), program_traffic_system()}) {
+      if (std::ranges::count(system.checkers, name, &Choice::name) > 0) return true;
+    }
+    skipped_checkers_.insert(name);
+    return false;
+  }
+
+  std::unique_ptr<World> build_servers(sim::Simulation& simulation) const override {
+    return real::real_world(simulation, real_, setup_, programs_in(setup_), skipped_checkers_);
+  }
+
+ private:
+  real::RealPlan real_;
+  const SharedSetup& setup_;
+  std::set<std::string> skipped_checkers_;
+};
+
+class RealKafka : public RealCode {
+ public:
+  Result<std::string> install(const Installation& request, const Catalog& catalog) const override {
+    return real::install(request, catalog);
+  }
+  std::string problem(const Value& document) const override {
+    const auto installed = real::InstalledCode::find(real::Releases::of(document));
+    const auto* cluster = document.find("cluster");
+    const auto* version = cluster == nullptr ? nullptr : cluster->find("version");
+    if (installed.kafka.starts_with("3.") && version != nullptr &&
+        !version->text().starts_with("3.7"))
+      return format(
+          "Kafka {} lacks the features of cluster.version {}: expected version = \"3.7\" and "
+          "quorum = \"kraft\", which later releases run too",
+          installed.kafka, version->text());
+    return installed.problem();
+  }
+  std::map<std::string, std::string> environment(const Value& document) const override {
+    auto all = real::InstalledCode::find(real::Releases::of(document)).environment();
+    if (!runs_real_code(document, "connect")) all.erase("connectors");
+    return all;
+  }
+  RealTranslation translate(const Scenario& scenario, std::uint64_t seed) const override {
+    return real::translate(scenario, seed,
+                           real::InstalledCode::find(real::Releases::of(scenario.document)));
+  }
+  std::string component_of(const Symptom& harm) const override { return real::component_of(harm); }
+  std::string why_unobservable(const Value& document, const Symptom& harm) const override {
+    return real::why_unobservable(document, harm);
+  }
+  bool are_same_cause(const std::string& entry, const std::string& other) const override {
+    return real::are_same_cause(entry, other);
+  }
+  bool may_show_as(const std::string& exact, const std::string& seen) const override {
+    return real::may_show_as(exact, seen);
+  }
+};
+
+}  // namespace
+
+System real_servers_system() {
+  return {.read = [](TableReader& root,
+                     SharedSetup& setup) { return std::make_unique<RealServersPart>(root, setup); },
+          .checkers =
+              {{std::string(real::read_back_name),
+                "K-INV-1: on real servers, acknowledged records are in the final logs and reach "
+                "their groups, once and in "
+                "order, unless a setting or fault explains it; it also judges `leads-to` there"},
+               {std::string(real::recovery_name),
+                "K-INV-80, K-INV-91: after healing, real servers start, serve and replicate again, "
+                "and no transaction that has ended stays open"}},
+          .actions = {{std::string(real::unregister_broker_action),
+                       "argument: a real broker that is down, or `crashed`; the controller drops "
+                       "it at once, without waiting for its session to expire"}},
+          .title_of = real::title_of_broker_message,
+          .import_configuration = real::resolve_plugin_paths};
+}
+
+const RealCode& real_kafka() {
+  static const RealKafka code;
+  return code;
+}
+
+}  // namespace logquake::scenario

@@ -1,0 +1,21 @@
+// The platform of a run in which brokers, Connect workers or both are the real code.
+#pragma once
+
+#include <memory>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "scenarios/common/system.h"
+#include "scenarios/real_kafka/plan/real_plan.h"
+#include "scenarios/user_programs/plan/program_plan.h"
+
+namespace logquake::scenario::real {
+
+/// `skipped_checkers` are listed as not checked. All arguments must outlive the world.
+std::unique_ptr<World> real_world(sim::Simulation& simulation, const RealPlan& real,
+                                  const SharedSetup& setup,
+                                  const std::vector<ProgramPlan>& programs,
+                                  const std::set<std::string>& skipped_checkers);
+
+}  // namespace logquake::scenario::real
