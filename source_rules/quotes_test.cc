@@ -80,13 +80,14 @@ std::optional<std::string> read_project_file(const std::string& path) {
 Sources project_pages() {
   const std::filesystem::path root = LOGQUAKE_SOURCE_DIR;
   Sources pages;
-  for (const auto* path :
-       {"README.md", "README.ko.md", "CHANGELOG.md", "CONTRIBUTING.md", "benchmarks/README.md",
-        "fixtures/README.md", "property_tests/README.md", "scenarios/README.md", "app/README.md",
-        "harness/README.md", "models/README.md", "reports/README.md", "sim/README.md",
-        "benchmarks/public-services/README.md", "reports/page/README.md",
-        "reports/page/data-format.md"})
+  for (const auto* path : {"README.md", "README.ko.md", "CHANGELOG.md", "CONTRIBUTING.md",
+                           "benchmarks/public-services/README.md", "reports/page/README.md",
+                           "reports/page/data-format.md"})
     pages.push_back({path, read_project_file(path).value()});
+  for (const auto& entry : std::filesystem::directory_iterator(root)) {
+    const auto path = entry.path().filename().string() + "/README.md";
+    if (const auto text = read_project_file(path)) pages.push_back({path, *text});
+  }
   for (const std::string folder : {"docs", "examples", "conformance"}) {
     for (const auto& entry : std::filesystem::recursive_directory_iterator(root / folder)) {
       const auto path = entry.path().lexically_relative(root).string();
@@ -118,8 +119,9 @@ TEST(ProjectPages, NameWhatIsThere) {
   const auto files = load_sources(LOGQUAKE_SOURCE_DIR);
   for (const std::string path :
        {"CONTRIBUTING.md", "docs/architecture.md", "docs/writing-a-model.md", "scenarios/README.md",
-        "app/README.md", "harness/README.md", "models/README.md", "reports/README.md",
-        "sim/README.md"}) {
+        "app/README.md", "commands/README.md", "harness/README.md", "importers/README.md",
+        "loader/README.md", "models/README.md", "reports/README.md", "sim/README.md",
+        "source_rules/README.md"}) {
     const auto page = read_project_file(path);
     ASSERT_TRUE(page.has_value()) << path;
 
