@@ -124,6 +124,3 @@ add_subdirectory(conformance/fuzz)
 logquake_set_optimisation_levels()
 logquake_use_scenario_prelude()
 logquake_write_test_folders()
-
-# What is added below is a user's own: it may include headers by their older paths.
-unset(LOGQUAKE_OURS)

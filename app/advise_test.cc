@@ -17,6 +17,8 @@
 #include "commands/cli/command_line_testing.h"
 #include "harness/hunt/campaign.h"
 #include "scenarios/platform/kafka_kit.h"
+#include "scenarios/database/excuses.h"
+#include "scenarios/kafka/excuses.h"
 
 namespace logquake::scenario::advise_test {
 namespace {
@@ -64,12 +66,12 @@ class Advise : public testing::CommandLineTest {
   }
 
   /// The first change that would be tried, without any run.
-  SettingChange proposal(const std::string& cause, const Words& sets = {}) {
+  SettingChange proposal(const CauseEntry& cause, const Words& sets = {}) {
     Problems problems("");
     const auto read = load_scenario("logquake.toml", catalog_, {.sets = sets}, problems);
     EXPECT_TRUE(read) << problems.to_text();
     return read.value()
-        .kit->remedies(read->document, {"loss", "produce", cause})
+        .kit->remedies(read->document, {.kind = "loss", .stage = "produce", .cause = std::string(cause.text), .entry = std::string(cause.name)})
         .at(0)
         .changes.at(0);
   }
@@ -264,17 +266,17 @@ TEST_F(Advise, NamesTheSettingWhereAndAsTheUserWroteIt) {
   std::filesystem::copy(LOGQUAKE_SOURCE_DIR + "/examples/cdc-project", folder_);
   ASSERT_EQ(ask({"init"}).code, 0);
 
-  const auto isr = proposal("min.insync.replicas=1", {"cluster.properties/num.partitions=2"});
+  const auto isr = proposal(causes::one_in_sync, {"cluster.properties/num.partitions=2"});
   EXPECT_EQ(isr.written, "KAFKA_MIN_INSYNC_REPLICAS: 2");
   EXPECT_EQ(isr.file, "docker-compose.yml");
   EXPECT_EQ(isr.line, 6);
-  EXPECT_EQ(proposal("sync_binlog=0").written, "--sync-binlog=1");
-  EXPECT_EQ(proposal("power loss before fsync").written, "KAFKA_LOG_FLUSH_INTERVAL_MESSAGES: 1");
-  EXPECT_EQ(proposal("enable.idempotence=false").file, "debezium-source.json");
+  EXPECT_EQ(proposal(causes::unsynced_binary_log).written, "--sync-binlog=1");
+  EXPECT_EQ(proposal(excuses::unsynced_power_loss).written, "KAFKA_LOG_FLUSH_INTERVAL_MESSAGES: 1");
+  EXPECT_EQ(proposal(excuses::retry_without_idempotence).file, "debezium-source.json");
   const std::string worker = "connect.properties/producer.acks=";
   const std::string connector = "connector.0.json/producer.override.acks=";
-  EXPECT_EQ(proposal("acks=1", {worker + "1"}).set, worker + "all");
-  EXPECT_EQ(proposal("acks=1", {worker + "1", connector + "1"}).set, connector + "all");
+  EXPECT_EQ(proposal(excuses::acks_1, {worker + "1"}).set, worker + "all");
+  EXPECT_EQ(proposal(excuses::acks_1, {worker + "1", connector + "1"}).set, connector + "all");
 }
 
 TEST_F(Advise, SearchesOnFewSeedsWhileTheAnswerIsClear) {

@@ -19,12 +19,14 @@
 #include "harness/scenario/fact_kinds_testing.h"
 #include "scenarios/gossip/gossip_kit.h"
 #include "scenarios/kits/services_kit.h"
-#include "scenarios/platform/fact_kinds.h"
 #include "scenarios/platform/kafka_kit.h"
 #include "scenarios/zookeeper/fact_kinds.h"
 #include "scenarios/zookeeper/zookeeper_kit.h"
 #include "sim/fault.h"
 #include "sim/trace/kernel_facts.h"
+#include "scenarios/platform/platform_kit.h"
+#include "scenarios/kits/application_systems.h"
+#include "scenarios/kits/kafka_systems.h"
 
 namespace logquake::scenario {
 namespace {
@@ -78,8 +80,8 @@ TEST(Korean, HasASentenceForEachClause) {
 }
 
 TEST(Korean, NamesFieldsThatTheFactsHave) {
-  auto facts = kafka_facts();
-  for (auto& fact : services_facts()) facts.push_back(std::move(fact));
+  auto facts = facts_of(kafka_systems());
+  for (auto& fact : facts_of(application_systems())) facts.push_back(std::move(fact));
   for (auto& fact : zookeeper_facts()) facts.push_back(std::move(fact));
   for (auto& fact : sim::shapes_of<sim::KernelFacts>()) facts.push_back(std::move(fact));
   const auto sentences = sentences_of_facts();

@@ -34,8 +34,6 @@ install(CODE "
   set(SOURCE_DIR [[${PROJECT_SOURCE_DIR}]])
   set(INCLUDE_DIR [[${CMAKE_INSTALL_INCLUDEDIR}/logquake]])
   include([[${PROJECT_SOURCE_DIR}/cmake/install-headers.cmake]])" COMPONENT development)
-install(DIRECTORY ${LOGQUAKE_MOVED_HEADERS}/
-  DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/logquake COMPONENT development FILES_MATCHING PATTERN "*.h")
 # The READMEs' links lead to these.
 install(FILES README.md README.ko.md CHANGELOG.md CONTRIBUTING.md LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR})
 install(DIRECTORY docs examples DESTINATION ${CMAKE_INSTALL_DOCDIR})
@@ -48,23 +46,32 @@ install(FILES ${PROJECT_BINARY_DIR}/logquakeConfig.cmake ${PROJECT_BINARY_DIR}/l
 
 # The examples are built as a user builds them: against an installed package.
 if(LOGQUAKE_BUILD_TESTS)
+  function(logquake_test_example name folder label)
+    add_test(NAME ${name}
+      COMMAND ${CMAKE_COMMAND}
+        -D BUILD_DIR=${PROJECT_BINARY_DIR}
+        -D NAME=${name}
+        -D EXAMPLE_DIR=${folder}
+        -D CXX_COMPILER=${CMAKE_CXX_COMPILER}
+        -P ${PROJECT_SOURCE_DIR}/cmake/test-package.cmake)
+    set_tests_properties(${name} PROPERTIES LABELS "package;${label}" TIMEOUT 600)
+  endfunction()
+
+  # The examples of 0.6.0 are the promise to programs, so CI builds them. Today's are built before a release.
+  file(ARCHIVE_EXTRACT INPUT ${PROJECT_SOURCE_DIR}/conformance/released/examples-0.6.0.tar.gz
+    DESTINATION ${PROJECT_BINARY_DIR}/examples-0.6.0)
   set(examples api-tour property-tests replicated-counter replicated-register seat-booking)
+  foreach(example ${examples})
+    logquake_test_example(released.ExampleBuilds.${example} ${PROJECT_BINARY_DIR}/examples-0.6.0/${example} slow)
+  endforeach()
   find_program(LOGQUAKE_KCAT kcat)
   if(LOGQUAKE_KCAT)
     list(APPEND examples served-tests)
   endif()
   foreach(example ${examples})
-    add_test(NAME package.BuildsAgainstTheInstalledPackage.${example}
-      COMMAND ${CMAKE_COMMAND}
-        -D BUILD_DIR=${PROJECT_BINARY_DIR}
-        -D EXAMPLE_DIR=${PROJECT_SOURCE_DIR}/examples/${example}
-        -D CXX_COMPILER=${CMAKE_CXX_COMPILER}
-        -P ${PROJECT_SOURCE_DIR}/cmake/test-package.cmake)
-    set_tests_properties(package.BuildsAgainstTheInstalledPackage.${example}
-      PROPERTIES LABELS "package;release" TIMEOUT 600)
+    logquake_test_example(package.BuildsAgainstTheInstalledPackage.${example}
+      ${PROJECT_SOURCE_DIR}/examples/${example} release)
   endforeach()
-  set_tests_properties(package.BuildsAgainstTheInstalledPackage.api-tour
-    package.BuildsAgainstTheInstalledPackage.property-tests PROPERTIES LABELS "package;slow")
 
   foreach(way git folder)
     add_test(NAME package.IsPartOfAnotherProject.${way}

@@ -116,16 +116,13 @@ function(logquake_embeds source name file)
   set_property(SOURCE ${source} APPEND PROPERTY COMPILE_OPTIONS -fno-lto)
 endfunction()
 
-# Lets a library's users include its headers as the project does itself: "sim/base/id.h"; others than the project also
-# by their older paths.
+# Lets a library's users include its headers as the project does itself: "sim/base/id.h".
 function(logquake_public_headers target)
   target_compile_features(${target} PUBLIC cxx_std_20)
   target_include_directories(${target}
     PUBLIC
       $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>
-      $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}/logquake>
-    INTERFACE
-      $<BUILD_INTERFACE:$<$<NOT:$<BOOL:$<TARGET_PROPERTY:LOGQUAKE_OURS>>>:${LOGQUAKE_MOVED_HEADERS}>>)
+      $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}/logquake>)
   set_property(GLOBAL APPEND PROPERTY LOGQUAKE_INSTALLED_TARGETS ${target})
   logquake_use_prelude(${target} logquake_prelude)
 endfunction()
@@ -139,15 +136,6 @@ function(logquake_library name)
   logquake_public_headers(logquake_${name})
   target_link_libraries(logquake_${name} PUBLIC ${LIBRARY_PUBLIC} PRIVATE ${LIBRARY_PRIVATE} logquake::warnings)
 endfunction()
-
-# Targets made while LOGQUAKE_OURS is on are the project's own.
-define_property(TARGET PROPERTY LOGQUAKE_OURS INITIALIZE_FROM_VARIABLE LOGQUAKE_OURS)
-set(LOGQUAKE_OURS ON)
-set(LOGQUAKE_MOVED_HEADERS ${PROJECT_BINARY_DIR}/moved_headers)
-include(LogquakeMovedHeaders)
-logquake_forward_moved_headers(${PROJECT_SOURCE_DIR}/cmake/moved_headers.txt ${PROJECT_SOURCE_DIR}
-  ${LOGQUAKE_MOVED_HEADERS})
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS cmake/moved_headers.txt)
 
 add_custom_target(logquake_tests)
 if(LOGQUAKE_BUILD_TESTS)

@@ -1,6 +1,5 @@
 # Installs the build into a fresh prefix, then configures, builds and tests an example against it.
-cmake_path(GET EXAMPLE_DIR FILENAME example)
-set(work ${BUILD_DIR}/package-test/${example})
+set(work ${BUILD_DIR}/package-test/${NAME})
 file(REMOVE_RECURSE ${work})
 
 function(run)

@@ -12,25 +12,6 @@
 namespace logquake::source_rules {
 namespace {
 
-// What released headers offer to users' programs, though nobody here asks for it.
-constexpr auto offered = std::to_array<std::string_view>({
-    "changed_by",
-    "has_lost",
-    "has_news",
-    "may_be_renaming",
-    "sinks_write_rows",
-    "held_count",
-    "is_isr_change_in_flight",
-    "known_broker_settings",
-    "known_topic_settings",
-    "live_rows",
-    "log_to_stderr",
-    "names_a_run",
-    "parameters_taken",
-    "seek_to_end",
-    "set_min_insync_replicas",
-});
-
 // Words of the language that may stand before a bracket.
 constexpr std::array<std::string_view, 16> keywords{
     "alignas", "auto", "bool",     "char",     "const",    "decltype",      "double",   "explicit",
@@ -180,7 +161,7 @@ Problems check_callers(const Sources& files) {
     int line;
   };
   std::map<std::string_view, Place> declared;
-  std::set<std::string_view> used{offered.begin(), offered.end()};
+  std::set<std::string_view> used;
   for (const auto& file : files) {
     Census reader(file);
     reader.read();

@@ -432,7 +432,6 @@ Problems check_layers(const Sources& files) {
       if (!include.is_quoted) continue;
       const auto* to = layer_of(include.name);
       if (!to) {
-        if (from->folder == "conformance/released") continue;  // uses the old paths on purpose
         // A user's own files stand beside each other.
         if (from->folder == "examples" && include.name.find('/') == std::string::npos) continue;
         problems.push_back(

@@ -15,7 +15,7 @@
 #include "commands/cli/completion.h"
 #include "commands/cli/flags.h"
 #include "commands/cli/help.h"
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "harness/run/allow_programs.h"
 #include "harness/run/runner.h"
 #include "reports/secrets/hidden_passwords.h"

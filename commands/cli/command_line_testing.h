@@ -74,6 +74,4 @@ class CommandLineTest : public ::testing::Test {
   Catalog catalog_;
 };
 
-using Asking = CommandLineTest;  // its older name
-
 }  // namespace logquake::scenario::testing

@@ -6,7 +6,7 @@
 #include "commands/cli/commands.h"
 #include "commands/cli/destination.h"
 #include "commands/cli/interruption.h"
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "harness/hunt/exam.h"
 #include "harness/hunt/exam_report.h"
 #include "harness/inspect/run_directory.h"

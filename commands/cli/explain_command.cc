@@ -8,7 +8,7 @@
 #include "commands/cli/clauses.h"
 #include "commands/cli/commands.h"
 #include "commands/cli/item_list.h"
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "harness/inspect/cited_clauses.h"
 #include "harness/inspect/rule_book.h"
 #include "harness/inspect/short_words.h"

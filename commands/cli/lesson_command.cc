@@ -18,7 +18,7 @@
 #include "commands/lesson/new_lesson.h"
 #include "commands/lesson/repair.h"
 #include "harness/document/document.h"
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "harness/scenario/program_tables.h"
 #include "sim/base/format.h"
 

@@ -11,7 +11,7 @@
 #include "commands/cli/commands.h"
 #include "commands/cli/run_schemas.h"
 #include "commands/cli/scenario_systems.h"
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "harness/hunt/exam_report.h"
 #include "harness/hunt/hunt_schema.h"
 #include "harness/scenario/common_checkers.h"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 

@@ -39,6 +39,13 @@ def example(tmp_path):
 
 
 @pytest.fixture
+def released_example(tmp_path):
+    """That example as release 0.6.0 had it."""
+    shutil.unpack_archive(ROOT / "conformance/released/examples-0.6.0.tar.gz", tmp_path / "released")
+    return tmp_path / "released/property-tests"
+
+
+@pytest.fixture
 def fingerprint_in_cpp():
     """Of steps.txt on the example's scenario, with seed 5."""
     done = run(LOGQUAKE.with_name("promises_test"), "--gtest_filter=SteppedRuns.PlayTheStepsOfTheOtherLanguages",

@@ -26,6 +26,11 @@ def test_the_example_passes_and_fails_with_acks_1(example):
     assert failed.returncode == 1 and "(acks=1)" in failed.stdout and "reproduce: " in failed.stdout, failed.stdout
 
 
+def test_the_released_example_passes(released_example):
+    done = run(*MAVEN, "test", cwd=released_example)
+    assert done.returncode == 0, done.stdout
+
+
 def test_a_step_that_succeeds_in_no_case_fails_the_property(example):
     source = example / "src/test/java/OrdersTest.java"
     source.write_text(source.read_text().replace("tries = 100", "tries = 10").replace(
@@ -43,7 +48,7 @@ def test_mistakes_errors_and_the_fingerprint(example, fingerprint_in_cpp):
     done = run(*MAVEN, "test", "-Dtest=ArtifactTest", cwd=example)
 
     # The four properties must fail.
-    assert "Tests run: 9, Failures: 4, Errors: 0" in done.stdout, done.stdout
+    assert "Tests run: 10, Failures: 4, Errors: 0" in done.stdout, done.stdout
     for name, _, cause in MISTAKES:
         case = example / f"property-failures/{name}.toml"
         steps = case.read_text().partition("steps = [\n")[2].partition("\n]")[0].splitlines()

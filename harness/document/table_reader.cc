@@ -5,7 +5,7 @@
 #include <cstdlib>
 #include <utility>
 
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "reports/secrets/secret_scan.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "harness/scenario/program_tables.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"

@@ -5,7 +5,7 @@
 #include <set>
 
 #include "harness/document/document.h"
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "harness/document/table_reader.h"
 #include "harness/run/failure.h"
 #include "harness/scenario/common_checkers.h"

@@ -29,6 +29,5 @@ class CrashMessage {
   char* page_;
 };
 
-using LastWords = CrashMessage;  // its older name
 
 }  // namespace logquake::scenario

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "harness/scenario/fact_kinds.h"
 #include "harness/scenario/run_facts.h"
 #include "reports/plain_text.h"

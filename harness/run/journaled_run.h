@@ -33,7 +33,7 @@ class RunPrograms {
  private:
   friend std::shared_ptr<ProgramHost> program_host_of(sim::Simulation& simulation);
 
-  // Setup::build() is a released interface that passes nothing but the simulation.
+  // Setup::build() passes nothing but the simulation.
   static inline RunPrograms* current_ = nullptr;
   ProgramJournals journals_;
   RunPrograms* outer_;

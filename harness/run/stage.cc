@@ -12,13 +12,6 @@
 namespace logquake::scenario {
 
 Stage::Stage(const Scenario& scenario, sim::Simulation& simulation, const World& world,
-             sim::FaultPlan& plan, std::function<bool(Duration)> run_for)
-    : Stage(scenario, simulation, world, plan,
-            [run_for = std::move(run_for)](Duration limit, const std::function<bool()>&) {
-              return run_for(limit);
-            }) {}
-
-Stage::Stage(const Scenario& scenario, sim::Simulation& simulation, const World& world,
              sim::FaultPlan& plan, RunFor run_for)
     : scenario_(scenario),
       simulation_(simulation),

@@ -26,9 +26,6 @@ class Stage {
   /// All is lent; faults join `plan`.
   Stage(const Scenario& scenario, sim::Simulation& simulation, const World& world,
         sim::FaultPlan& plan, RunFor run_for);
-  /// Released form: run_until() then always takes its whole time.
-  Stage(const Scenario& scenario, sim::Simulation& simulation, const World& world,
-        sim::FaultPlan& plan, std::function<bool(Duration)> run_for);
   Stage(const Stage&) = delete;
   Stage& operator=(const Stage&) = delete;
   ~Stage();  // hangs up on everybody

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {

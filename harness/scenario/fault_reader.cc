@@ -5,7 +5,7 @@
 #include <limits>
 #include <utility>
 
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "harness/scenario/fact_filter.h"
 #include "sim/base/format.h"
 #include "sim/clock.h"

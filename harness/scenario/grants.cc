@@ -68,8 +68,7 @@ Hopeless Hopeless::about(const Pending& waiting) const {
 }
 
 bool Hopeless::explains(const Pending& waiting) const {
-  // Plugins of earlier releases reuse a dead end by assigning `pending`.
-  if (!work || work->kind.empty() || work->line != pending) return pending == waiting.line;
+  if (!work || work->kind.empty()) return pending == waiting.line;
   return work->kind == waiting.kind && work->subject == waiting.subject &&
          work->partition == waiting.partition && work->client == waiting.client &&
          work->clause == waiting.clause;

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "harness/document/table_reader.h"
 #include "sim/base/format.h"
 #include "sim/injector.h"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "harness/scenario/real_databases.h"
 #include "harness/scenario/real_servers.h"
 #include "harness/scenario/scenario.h"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "harness/scenario/program_tables.h"
 #include "sim/base/format.h"
 

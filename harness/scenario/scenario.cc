@@ -8,7 +8,7 @@
 
 #include "harness/document/document.h"
 #include "harness/document/document_secrets.h"
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "harness/document/text_files.h"
 #include "harness/scenario/content_hash.h"
 #include "harness/scenario/covers_table.h"

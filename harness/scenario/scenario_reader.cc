@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "harness/document/text_files.h"
 #include "harness/scenario/allowances.h"
 #include "harness/scenario/common_checkers.h"
@@ -226,7 +226,7 @@ class Reader {
     scenario_.mix.intensity = mix->ratio("intensity", scenario_.mix.intensity);
     scenario_.mix.errors = mix->boolean("errors", false);
     mix->boolean(may_miss_key, false);                     // the runner reads it from the document
-    mix->choice("guided", {"states", "steps"}, "states");  // of earlier releases; no effect
+    accept_stored_keys(*mix);
     scenario_.buggify = mix->boolean("buggify", false);
     scenario_.buggify_off = mix->texts("buggify-off");
     std::vector<std::string> sites;

@@ -11,6 +11,7 @@
 
 namespace logquake::scenario {
 
+class TableReader;
 struct Scenario;
 
 inline constexpr std::string_view defaults_key = "defaults";
@@ -24,5 +25,8 @@ bool has_former_defaults(const Value& document);
 /// Switches a scenario that was read from its file to the defaults that give it the hash of a
 /// recorded run. Changes nothing if none do.
 void use_recorded_defaults(Scenario& scenario, std::string_view content_hash);
+
+/// Accepts the keys of [faults] that stored scenarios have, and that have no effect any more.
+void accept_stored_keys(TableReader& faults);
 
 }  // namespace logquake::scenario

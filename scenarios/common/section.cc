@@ -195,11 +195,7 @@ Section section_at(const Value& document, const SettingPlace& place) {
 }
 
 bool has_cause(const Symptom& symptom, std::initializer_list<CauseEntry> entries) {
-  return std::ranges::any_of(entries, [&symptom](const CauseEntry& each) {
-    if (!symptom.entry.empty()) return symptom.entry == each.name;
-    // Programs written for earlier releases give only the text, perhaps with the setting's value.
-    return symptom.cause == each.text || symptom.cause.starts_with(std::string(each.text) + "=");
-  });
+  return std::ranges::count(entries, symptom.entry, &CauseEntry::name) > 0;
 }
 
 void set_keys(std::vector<Remedy>& all, const Value& document, std::string_view name,

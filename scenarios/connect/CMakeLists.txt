@@ -11,7 +11,6 @@ logquake_library(connect_system
     checkers/no_silent_drop.cc
     checkers/offsets_are_stored.cc
     checkers/rows_converge.cc
-    checkers/sinks_write_rows.cc
     checkers/sources_write_once.cc
     checkers/steps/config_writes.cc
     checkers/steps/rebalances.cc

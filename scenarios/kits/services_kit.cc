@@ -2,8 +2,6 @@
 
 #include "scenarios/effects/system.h"
 #include "scenarios/kits/kafka_systems.h"
-#include "scenarios/kits/services_keys.h"
-#include "scenarios/kits/services_setup.h"
 #include "scenarios/operations/system.h"
 #include "scenarios/platform/platform_kit.h"
 #include "scenarios/program_traffic/system.h"
@@ -14,12 +12,12 @@
 #include "scenarios/streams/system.h"
 #include "scenarios/user_programs/stubs/system.h"
 #include "scenarios/user_programs/system.h"
+#include "scenarios/kits/application_systems.h"
 
 namespace logquake::scenario {
-namespace {
 
-/// Their order decides that of nodes and fault targets, and so the fingerprints: add before the last.
-std::vector<System> application_systems(const OwnCode& code = {}) {
+// Their order decides that of nodes and fault targets, and so the fingerprints: add before the last.
+std::vector<System> application_systems(const OwnCode& code) {
   return {streams_system(code.topologies),
           queue_system(),
           services_system(code.handlers),
@@ -32,25 +30,8 @@ std::vector<System> application_systems(const OwnCode& code = {}) {
           real_servers_system()};
 }
 
-}  // namespace
-
-// NOLINTNEXTLINE(performance-unnecessary-value-param): a released signature
-std::unique_ptr<Kit> services_kit(OwnCode code) {
+std::unique_ptr<Kit> services_kit(const OwnCode& code) {
   return services_kit_of(kafka_systems(), application_systems(code), &real_kafka());
-}
-
-// The rest are released names for parts of that kit.
-
-std::vector<sim::FactShape> services_facts() { return facts_of(application_systems()); }
-std::vector<Choice> services_keys() { return from_all(application_systems(), &System::keys); }
-std::vector<Choice> services_workloads() {
-  return from_all(application_systems(), &System::workloads);
-}
-std::vector<Choice> services_checkers() {
-  return from_all(application_systems(), &System::checkers);
-}
-std::unique_ptr<Setup> read_services_setup(TableReader& root, const OwnCode& code) {
-  return services_kit(code)->read(root);
 }
 
 }  // namespace logquake::scenario

@@ -3,12 +3,10 @@
 #pragma once
 
 #include <memory>
-#include <vector>
 
 #include "harness/scenario/kit.h"
 #include "scenarios/services/plan/apps_plan.h"
 #include "scenarios/streams/plan/streams_plan.h"
-#include "sim/trace/fact_list.h"
 
 namespace logquake::scenario {
 
@@ -18,9 +16,6 @@ struct OwnCode {
   NamedTopologies topologies{};
 };
 
-std::unique_ptr<Kit> services_kit(OwnCode code = {});
-
-/// Those that its own models and loads state.
-std::vector<sim::FactShape> services_facts();
+std::unique_ptr<Kit> services_kit(const OwnCode& code = {});
 
 }  // namespace logquake::scenario

@@ -1,8 +1,11 @@
-#include "scenarios/platform/fact_kinds.h"
 
 #include <gtest/gtest.h>
 
 #include "harness/scenario/fact_kinds_testing.h"
+
+#include "scenarios/kits/kafka_systems.h"
+#include "scenarios/platform/platform_kit.h"
+#include "scenarios/platform/kafka_kit.h"
 
 namespace logquake::scenario {
 namespace {
@@ -15,11 +18,11 @@ TEST(KafkaFactKinds, AreAllThatItsModelsDeclare) {
        "scenarios/platform"});
   std::erase_if(declared, [](const std::string& kind) { return kind.starts_with("recipe."); });
 
-  EXPECT_EQ(kafka_fact_kinds(), declared);
+  EXPECT_EQ(kafka_kit()->fact_kinds(), declared);
 }
 
 TEST(KafkaFactKinds, HaveASentenceEach) {
-  EXPECT_EQ(sim::without_sentence(kafka_facts()), std::vector<std::string>());
+  EXPECT_EQ(sim::without_sentence(facts_of(kafka_systems())), std::vector<std::string>());
 }
 
 }  // namespace

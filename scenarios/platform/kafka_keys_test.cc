@@ -1,5 +1,3 @@
-#include "scenarios/platform/kafka_keys.h"
-
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -9,12 +7,7 @@
 
 #include "harness/document/document.h"
 #include "harness/scenario/scenario.h"
-#include "scenarios/kits/services_keys.h"
-#include "scenarios/kits/services_setup.h"
-#include "scenarios/platform/kafka_checkers.h"
 #include "scenarios/platform/kafka_kit.h"
-#include "scenarios/platform/kafka_setup.h"
-#include "scenarios/platform/kafka_workloads.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -67,7 +60,7 @@ std::set<std::string> documented(const Choice& choice, std::set<std::string> oth
 }
 
 TEST(KafkaKeys, OfTablesAreThoseThatAreRead) {
-  for (const auto& choice : kafka_keys()) {
+  for (const auto& choice : kafka_kit()->keys()) {
     const auto head = choice.about.substr(0, choice.about.find(':'));
     const std::string before(choice.name == "cluster" ? "" : "[cluster]\n");
     const std::string connect(choice.name == "connector" ? "[connect]\n" : "");
@@ -77,7 +70,7 @@ TEST(KafkaKeys, OfTablesAreThoseThatAreRead) {
 }
 
 TEST(KafkaKeys, OfWorkloadsAreThoseThatAreRead) {
-  for (const auto& choice : kafka_workloads()) {
+  for (const auto& choice : kafka_kit()->workloads()) {
     const auto text = format("{}[[workload]]\ntype = \"{}\"", platform, choice.name);
 
     EXPECT_EQ(keys_read(text), documented(choice, {"type"})) << choice.name;
@@ -85,7 +78,7 @@ TEST(KafkaKeys, OfWorkloadsAreThoseThatAreRead) {
 }
 
 TEST(KafkaKeys, OfCheckersAreThoseThatAreRead) {
-  for (const auto& choice : kafka_checkers()) {
+  for (const auto& choice : kafka_kit()->checkers()) {
     const auto text = format("{}[[expect]]\nchecker = \"{}\"", platform, choice.name);
     auto read = keys_read(text);
     read.erase("forbid");
@@ -97,7 +90,7 @@ TEST(KafkaKeys, OfCheckersAreThoseThatAreRead) {
 // ---- the table of checkers ----
 
 TEST(KafkaCheckers, AreCalledAsTheirRows) {
-  for (const auto& choice : kafka_checkers()) {
+  for (const auto& choice : kafka_kit()->checkers()) {
     const bool needs_kafka_4 = choice.name.starts_with("metadata-") ||
                                choice.name == "raft-steps-are-valid" ||
                                choice.name == "consumer-groups-reconcile";
@@ -114,28 +107,14 @@ TEST(KafkaCheckers, AreCalledAsTheirRows) {
     const auto document = parse_document(text, problems);
     ASSERT_TRUE(document.has_value()) << problems.to_text();
     TableReader root(*document, "", problems);
-    KafkaSetup setup(root);
+    const auto setup = kafka_kit()->read(root);
     auto expectations = root.tables("expect");
 
-    const auto factory = setup.checker(choice.name, expectations.front());
+    const auto factory = setup->checker(choice.name, expectations.front());
 
     ASSERT_TRUE(factory.has_value()) << choice.name;
     EXPECT_EQ(factory->name, choice.name);
   }
-}
-
-TEST(ReleasedFunctions, AnswerFromTheSystems) {
-  EXPECT_EQ(std::ranges::count(services_keys(), "queue", &Choice::name), 1);
-  EXPECT_EQ(std::ranges::count(services_workloads(), "publish", &Choice::name), 1);
-  EXPECT_EQ(std::ranges::count(services_checkers(), "deliveries-are-orderly", &Choice::name), 1);
-
-  const Value empty;
-  Problems problems("");
-  TableReader root(empty, "", problems);
-  KafkaPlan plan;
-  plan.cluster.brokers = 3;
-  EXPECT_TRUE(read_checker("order-per-key", root, plan).has_value());
-  EXPECT_NE(read_services_setup(root, {}), nullptr);
 }
 
 }  // namespace

@@ -19,7 +19,4 @@ namespace logquake::scenario {
 /// All types. Their machines begin in this order.
 std::vector<WorkloadType> workload_types();
 
-/// The same for lists and suggestions.
-std::vector<Choice> kafka_workloads();
-
 }  // namespace logquake::scenario

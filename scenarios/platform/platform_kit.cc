@@ -18,7 +18,6 @@ struct PlatformName {
   std::string_view about;
   std::string_view extends{};  // the kit of the `inherited` systems
   const RealCode* real_code = nullptr;
-  MissingRuntime missing_runtime = MissingRuntime::refused;
 };
 
 class PlatformKit : public Kit, public HasRealCode, public TunableKit {
@@ -56,7 +55,7 @@ class PlatformKit : public Kit, public HasRealCode, public TunableKit {
 
   std::unique_ptr<Setup> read(TableReader& root) const override {
     auto setup = std::make_unique<PlatformSetup>(systems_, root);
-    if (name_.missing_runtime == MissingRuntime::refused) setup->refuse_missing_runtimes(root);
+    setup->refuse_missing_runtimes(root);
     return setup;
   }
 
@@ -171,11 +170,10 @@ std::unique_ptr<Kit> platform_kit(PlatformName name, std::vector<System> own,
 
 }  // namespace
 
-std::unique_ptr<Kit> kafka_kit_of(std::vector<System> servers, MissingRuntime missing_runtime) {
+std::unique_ptr<Kit> kafka_kit_of(std::vector<System> servers) {
   return platform_kit({.name = "kafka",
                        .about = "a Kafka platform: ZooKeeper, brokers, databases, Connect, "
-                                "producers and consumer groups",
-                       .missing_runtime = missing_runtime},
+                                "producers and consumer groups"},
                       std::move(servers), {});
 }
 

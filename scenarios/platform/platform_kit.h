@@ -1,7 +1,6 @@
 // A kit that is a list of systems.
 #pragma once
 
-#include <cstdint>
 #include <memory>
 #include <vector>
 
@@ -11,13 +10,9 @@ namespace logquake::scenario {
 
 class RealCode;
 
-/// What becomes of a `runtime` that none of a kit's systems provides.
-enum class MissingRuntime : std::uint8_t { refused, modelled };
-
 /// The kit "kafka" with only these systems, which begin with core_systems(). A program links no
 /// others. A scenario has its usual fingerprint if they are in the order of scenarios/kits.
-std::unique_ptr<Kit> kafka_kit_of(std::vector<System> servers,
-                                  MissingRuntime missing_runtime = MissingRuntime::refused);
+std::unique_ptr<Kit> kafka_kit_of(std::vector<System> servers);
 /// The same for the kit "services". `real_code` is for the system of real servers.
 std::unique_ptr<Kit> services_kit_of(std::vector<System> servers, std::vector<System> applications,
                                      const RealCode* real_code = nullptr);

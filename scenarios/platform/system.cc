@@ -21,7 +21,7 @@
 #include "scenarios/kafka/workloads/consume_workload.h"
 #include "scenarios/kafka/workloads/final_read.h"
 #include "scenarios/platform/attacks.h"
-#include "scenarios/platform/fact_kinds.h"
+#include "scenarios/platform/kafka_threads.h"
 #include "scenarios/platform/hazards/excuses.h"
 #include "scenarios/platform/hazards/hazards.h"
 #include "scenarios/platform/kafka_workloads.h"

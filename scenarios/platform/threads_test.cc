@@ -10,8 +10,10 @@
 #include "harness/run/runner.h"
 #include "harness/scenario/catalog.h"
 #include "reports/story/way_story.h"
-#include "scenarios/platform/fact_kinds.h"
+#include "scenarios/platform/kafka_threads.h"
 #include "scenarios/platform/kafka_kit.h"
+#include "scenarios/kits/kafka_systems.h"
+#include "scenarios/platform/platform_kit.h"
 
 namespace logquake::scenario {
 namespace {
@@ -31,7 +33,7 @@ std::vector<std::string> fields_of(std::string_view field) {
 
 TEST(KafkaThreads, NameFactsAndFieldsThatThereAre) {
   std::map<std::string, std::vector<std::string>> known;
-  for (const auto& fact : kafka_facts()) known[fact.kind] = fact.fields;
+  for (const auto& fact : facts_of(kafka_systems())) known[fact.kind] = fact.fields;
   const auto has = [&known](const std::string& kind, const std::string& field) {
     const auto at = known.find(kind);
     return at != known.end() &&

@@ -9,8 +9,9 @@
 
 #include "harness/inspect/page_views.h"
 #include "models/tools/printed_tables.h"
-#include "scenarios/platform/fact_kinds.h"
 #include "scenarios/platform/kafka_kit.h"
+#include "scenarios/kits/kafka_systems.h"
+#include "scenarios/platform/platform_kit.h"
 
 namespace logquake::scenario {
 namespace {
@@ -19,7 +20,7 @@ TEST(KafkaViews, NameFactsAndFieldsThatThereAre) {
   const auto views = read_views(kafka_kit()->views());
   ASSERT_TRUE(views.ok()) << views.error().message;
   std::map<std::string, std::set<std::string>> declared;
-  for (const auto& fact : kafka_facts())
+  for (const auto& fact : facts_of(kafka_systems()))
     declared[fact.kind] = {fact.fields.begin(), fact.fields.end()};
 
   for (const auto& kind : views->ends_with_node) EXPECT_EQ(declared.count(kind), 1U) << kind;

@@ -69,9 +69,6 @@ CheckerFactory table_is_mirrored(Mirror mirror);
 /// none from before it lost its coordinator. That all is given out in the end the world awaits.
 CheckerFactory tasks_run_once();
 
-/// Counts the records that sinks write into these tables. Released API: the kits use the ledger.
-CheckerFactory sinks_write_rows(std::vector<SinkTable> tables);
-
 /// C-INV-26: workers and source tasks start with what was last stored in these topics.
 CheckerFactory tasks_resume_from_offsets(std::string offsets_topic, std::string config_topic);
 

@@ -5,12 +5,6 @@
 
 namespace logquake::scenario {
 
-PlannedConnectors PlannedConnectors::parse(const KafkaPlan& plan) {
-  PlannedConnectors connectors;
-  connectors.update(plan);
-  return connectors;
-}
-
 void PlannedConnectors::update(const KafkaPlan& plan) {
   const auto complete = [&plan](std::vector<PlacedConnector>& parsed,
                                 const std::vector<std::string>& bodies) {

@@ -14,8 +14,6 @@ struct PlannedConnectors {
   std::vector<PlacedConnector> declared{};  // in the order of OperatorPlan::connectors
   std::vector<PlacedConnector> typed{};     // in the order of KafkaPlan::typed_connectors
 
-  /// For the released functions that take only a plan.
-  static PlannedConnectors parse(const KafkaPlan& plan);
   /// Parses the bodies that the plan has gained, and finds the servers of all connectors.
   void update(const KafkaPlan& plan);
 };

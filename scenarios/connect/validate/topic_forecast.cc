@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "models/broker/config.h"
 #include "models/protocol/internal_topics.h"
 #include "scenarios/connect/plan/command_reader.h"

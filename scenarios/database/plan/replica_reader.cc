@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "models/database/server/my_cnf.h"
 #include "scenarios/common/database_users.h"
 #include "scenarios/common/settings_text.h"

@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "harness/document/table_reader.h"
 #include "harness/scenario/real_databases.h"
 #include "scenarios/common/rhythm.h"

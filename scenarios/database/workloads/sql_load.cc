@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "models/database/execution/script.h"
 #include "models/database/sql/parser.h"
 #include "scenarios/common/key_choices.h"

@@ -34,12 +34,6 @@ std::vector<Pending> AilingBrokers::pending(const std::set<kafka::BrokerId>& gon
   return all;
 }
 
-std::vector<std::string> AilingBrokers::lines(const std::set<kafka::BrokerId>& gone) const {
-  std::vector<std::string> all;
-  for (auto& each : pending(gone)) all.push_back(std::move(each.line));
-  return all;
-}
-
 void AilingBrokers::treat(sim::Simulation& simulation, sim::Node& terminal) const {
   for (const auto& [name, ailment] : ailments_) {
     if (simulation.state_of(simulation.node(name).id()) != sim::Simulation::NodeState::up) continue;

@@ -22,8 +22,6 @@ class AilingBrokers {
 
   /// One for each that has not gone for good.
   std::vector<Pending> pending(const std::set<kafka::BrokerId>& gone) const;
-  /// Released form: only their lines.
-  std::vector<std::string> lines(const std::set<kafka::BrokerId>& gone) const;
   /// What operators do: removes each partition.metadata that is in the way, and restarts them.
   void treat(sim::Simulation& simulation, sim::Node& terminal) const;
 

@@ -7,8 +7,9 @@
 #include <vector>
 
 #include "harness/scenario/fact_kinds_testing.h"
-#include "scenarios/kits/services_keys.h"
+#include "scenarios/kits/application_systems.h"
 #include "scenarios/platform/service_runs/runs_testing.h"
+#include "scenarios/platform/platform_kit.h"
 
 namespace logquake::scenario::runs {
 namespace {
@@ -85,12 +86,12 @@ TEST(ServicesLibrary, NoticesAJobThatIsLate) {
 
 TEST(ServicesKit, ListsEveryFactOfItsModels) {
   EXPECT_EQ(
-      sim::kinds_of(services_facts()),
+      sim::kinds_of(facts_of(application_systems())),
       declared_fact_kinds({"models/streams", "models/queue", "models/scheduling", "models/services",
                            "scenarios/streams", "scenarios/queue", "scenarios/services",
                            "scenarios/user_programs", "scenarios/program_traffic",
                            "scenarios/real_database", "scenarios/operations"}));
-  EXPECT_EQ(sim::without_sentence(services_facts()), Texts());
+  EXPECT_EQ(sim::without_sentence(facts_of(application_systems())), Texts());
 }
 
 TEST(ServicesKit, TellsAllMistakesOfAFileWithTheirPlaces) {

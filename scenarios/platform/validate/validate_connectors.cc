@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "harness/document/table_reader.h"
 #include "models/connect/data/config_definition.h"
 #include "models/connect/jdbc/jdbc_login.h"

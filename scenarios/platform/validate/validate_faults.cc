@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <string>
 
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "models/broker/request_fault.h"
 #include "scenarios/database/plan/ignored_variables.h"
 #include "scenarios/database/plan/postgres_actions.h"

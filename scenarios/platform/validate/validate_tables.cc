@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "scenarios/platform/validate/validation.h"
 #include "sim/base/format.h"
 

@@ -1,7 +1,7 @@
 // Validates the topics that sinks and workloads read or write.
 #include <string>
 
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "scenarios/platform/validate/validation.h"
 #include "sim/base/format.h"
 #include "sim/base/properties_text.h"

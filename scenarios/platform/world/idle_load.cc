@@ -6,7 +6,7 @@
 #include <optional>
 #include <set>
 
-#include "harness/document/suggestion.h"
+#include "sim/base/suggestion.h"
 #include "scenarios/database/world/database_world.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"

@@ -33,8 +33,6 @@ class KafkaWorld : public CompositeWorld, public HasReaders, public SteppedWorld
   KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan,
              const PlannedConnectors& connectors, const std::shared_ptr<const Pipeline>& pipeline,
              const std::vector<StoreWorldFactory>& stores);
-  /// Released form: with the stores of the kit "kafka", and a pipeline read from the plan.
-  KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan);
 
   bool is_ready() const override;
   std::string preparing() const override { return operator_->task; }
