@@ -136,7 +136,7 @@ class DrawnValues {
       }
     }
     if (!has_deeds_) return;
-    for (const auto& deed : swarm.setup->targets().deeds) note("action", deed.action);
+    for (const auto& deed : swarm.setup->targets().admin_operations) note("action", deed.action);
   }
 
   /// "group.*" stands for all keys that begin so.

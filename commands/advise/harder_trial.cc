@@ -58,7 +58,7 @@ class HarderTrial {
   }
 
   bool misses_old_rows() {
-    const auto* kit = dynamic_cast<const TunableKit*>(witness_.scenario.kit);
+    const auto* kit = witness_.scenario.kit->tuning();
     auto calm = witness_.scenario.document;
     calm.remove("fault");
     const auto aged = kit == nullptr ? calm : kit->with_rows_older_than_log(calm);

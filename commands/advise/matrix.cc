@@ -69,7 +69,7 @@ Outcome worst_of(std::span<const Observation* const> runs) {
 Matrix::Matrix(Experiments& experiments, std::uint64_t seed)
     : experiments_(experiments), seed_(seed) {
   const auto& scenario = *experiments.configuration({});
-  const auto* kit = dynamic_cast<const TunableKit*>(scenario.kit);
+  const auto* kit = scenario.kit->tuning();
   const auto in_milliseconds = [](Duration time) {
     return std::chrono::floor<std::chrono::milliseconds>(time);
   };

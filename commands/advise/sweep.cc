@@ -39,7 +39,7 @@ Sweep::Sweep(Experiments& experiments, const Symptom& target, bool uses_catalogu
       witness_(witness),
       uses_catalogue_(uses_catalogue),
       last_run_(experiments.runs() + most_runs) {
-  const auto* kit = dynamic_cast<const TunableKit*>(witness.scenario.kit);
+  const auto* kit = witness.scenario.kit->tuning();
   if (kit == nullptr) return;
   // The catalogue's wording quotes the setting, and would give the answer away.
   auto hint = target;

@@ -1,5 +1,7 @@
 """logquake.steps and logquake.stateful."""
 import concurrent.futures
+import contextlib
+import inspect
 import os
 import pathlib
 import signal
@@ -11,6 +13,7 @@ import hypothesis
 import pytest
 from conftest import HERE, LOGQUAKE, MISTAKES, ROOT, replayed_fingerprint, run
 from hypothesis.stateful import run_state_machine_as_test
+from logquake.fault_steps import FaultSteps
 from logquake.protocol import Connection, ProgramError, StepError
 from logquake.stateful import PlatformMachine
 from logquake.steps import RunFailed, SteppedRun
@@ -21,6 +24,11 @@ WITH_PACKAGE = {**os.environ, "PYTHONPATH": str(ROOT / "fixtures/python")}
 
 def children_of(pid):
     return [int(each) for each in pathlib.Path(f"/proc/{pid}/task/{pid}/children").read_text().split()]
+
+
+def test_the_released_example_passes(released_example):
+    done = run(sys.executable, "-m", "pytest", "--hypothesis-seed=1", cwd=released_example, env=WITH_PACKAGE)
+    assert done.returncode == 0, done.stdout
 
 
 def test_the_example_passes_and_fails_with_acks_1(example):
@@ -70,6 +78,51 @@ def test_a_saved_failure_works_with_shrink_why_and_the_page():
     assert "acknowledged" in run(LOGQUAKE, "why", "again", f"orders-0 {lost.offset}").stdout
     assert "acks=1" in run(LOGQUAKE, "shrink", "again", "--out", "small").stdout
     assert "work 3" not in pathlib.Path("small/scenario.toml").read_text()
+
+
+SAMPLES = {"float | timedelta": 1, "float | Fraction": 0.5, "int": 1, "Sequence[str]": ["broker-3"], "Sequence[int]": [1, 2],
+           "Mapping[str, object]": {"retention.ms": 1}, "bool": True}
+
+
+def sample(parameter):
+    kind = parameter.annotation.removesuffix(" | None")
+    if kind == "str":
+        return {"destination": "broker-2", "path": "*"}.get(parameter.name, "broker-1")
+    return SAMPLES[kind] if kind in SAMPLES else kind.split("'")[1]
+
+
+@pytest.mark.parametrize("name", [name for name in vars(FaultSteps) if not name.startswith("_")])
+def test_each_fault_method_is_a_step_of_the_program(name):
+    parameters = list(inspect.signature(getattr(FaultSteps, name)).parameters.values())[1:]
+    given = {each.name: sample(each) for each in parameters if each.default is each.empty}
+    given |= {"hold": {"site": "log.between-sync-and-recovery-point", "duration": 1}, "flapping": {"duration": 2},
+              "latency": {"high": 1}}.get(name, {})
+    run = SteppedRun(ORDERS)
+    with contextlib.closing(run):
+        getattr(run.trying(), name)(**given)  # it raises StepError for a wrong word
+        assert run.save("case.toml").steps[0].startswith("try " + name.replace("_", "-").replace("break-connections", "break"))
+
+
+def test_admin_methods_change_the_cluster():
+    with SteppedRun(ORDERS) as run:
+        assert run.produce("orders")
+        assert run.create_topic("other", partitions=2, replicas=3, settings={"retention.ms": 600000})
+        run.advance(5)
+        assert run.grow_topic("other", 3)
+        assert run.move_partition("other-0", brokers=[2, 3])
+        run.advance(20)
+        assert sorted(run.state().partitions["other-0"].replicas) == ["broker-2", "broker-3"]
+        assert "other-2" in run.state().partitions
+        assert "retention.ms=600000" in run.shell("operator-1", "kafka-topics.sh --bootstrap-server localhost:9092 --describe --topic other").message
+
+
+def test_mypy_checks_the_methods():
+    pathlib.Path("use.py").write_text('from logquake import SteppedRun\nSteppedRun().kill("broker-1")\nSteppedRun().pause("broker-1", duration="3s")\n')
+    mypy = ROOT / "build/python-tools/bin/mypy"
+    if not mypy.exists():
+        pytest.skip("./check --all installs mypy")
+    errors = [line for line in run(mypy, "--follow-imports=silent", "use.py", env=os.environ | {"MYPYPATH": str(ROOT / "fixtures/python")}).stdout.split("\n") if ": error:" in line]
+    assert [line.split(":")[1] for line in errors] == ["3"]
 
 
 def test_threads_take_turns_with_one_run():

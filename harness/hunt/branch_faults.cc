@@ -64,7 +64,7 @@ bool can_bear_outage(const NodeOutage& added, const FaultMix& mix, const FaultTa
     if (outage.node == added.node) return false;
     if (outage.group == added.group) ++out;
   }
-  if (const auto most = targets.most_down.find(added.group); most != targets.most_down.end())
+  if (const auto most = targets.max_down.find(added.group); most != targets.max_down.end())
     return out < most->second;
   const auto members = std::ranges::count(targets.nodes, added.group, &FaultTarget::group);
   return out < std::max(1, static_cast<int>(members - 1) / 2);
@@ -91,7 +91,7 @@ std::vector<sim::Fault> allowed_faults(const FaultTarget& victim, const ReachedS
     faults.emplace_back(sim::ProcessCrash{node});
     faults.emplace_back(sim::Pause{node, lasting});
   }
-  for (const auto& deed : targets.deeds) {
+  for (const auto& deed : targets.admin_operations) {
     if (mix.families.contains(FaultFamily::deed) && deed.argument == victim.node)
       faults.emplace_back(sim::Invoke{deed.action, deed.argument});
   }

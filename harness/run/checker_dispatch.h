@@ -33,7 +33,8 @@ class CheckerDispatch {
     readers_.deliver(
         watchers, step, [](const Watcher&) { return true; },
         [&](Watcher& watcher) {
-          if (step.is_first_of_kind && dynamic_cast<StepChecker*>(watcher.checker.get()) == nullptr)
+          if (step.is_first_of_kind &&
+              watcher.checker->selection() != Checker::Selection::subscribed_events_and_steps)
             return;
           watcher.findings.judge(step.at, step.cause);
           watcher.checker->on_fact(step, watcher.findings);
@@ -44,7 +45,7 @@ class CheckerDispatch {
 
  private:
   static bool is_selective(const Watcher& watcher) {
-    return dynamic_cast<SelectiveChecker*>(watcher.checker.get()) != nullptr;
+    return watcher.checker->selection() != Checker::Selection::all_events;
   }
   [[gnu::always_inline]] static bool deliver_to(Watcher& watcher, const sim::TraceEvent& event) {
     watcher.findings.judge(event.at, event.id);

@@ -56,7 +56,7 @@ bool Convergence::await(const HealedRun& run, Duration linger, Findings& livenes
 }
 
 std::vector<Pending> Convergence::explain(const World& world, Findings& liveness) const {
-  auto unexplained = explain_dead_ends(pending, world.hopeless(), liveness);
+  auto unexplained = explain_dead_ends(pending, world.dead_ends(), liveness);
   if (!is_still_catching_up || unexplained.empty()) return unexplained;
   liveness.doubt(report::DoubtKind::not_checked,
                  format("still catching up {} after healing: {}", logquake::to_text(time_given),

@@ -25,8 +25,7 @@ Grant hazard_behind(const report::Violation& violation, const CheckerDispatch& c
   // What the scenario forbids has a cause already.
   if (violation.is_forbidden) return {};
   for (const auto& watcher : checkers.watchers) {
-    const auto* watch = dynamic_cast<const HazardWatch*>(watcher.checker.get());
-    if (auto grant = watch == nullptr ? Grant{} : watch->explain(violation)) return grant;
+    if (auto grant = watcher.checker->explain(violation)) return grant;
   }
   return {};
 }
@@ -53,7 +52,7 @@ void report_not_converged(const Pending& missing, Duration bound,
 }
 
 std::vector<Pending> explain_dead_ends(std::vector<Pending> pending,
-                                       const std::vector<Hopeless>& dead_ends, Findings& findings) {
+                                       const std::vector<DeadEnd>& dead_ends, Findings& findings) {
   for (const auto& each : dead_ends) {
     const auto explains = [&each](const Pending& one) { return each.explains(one); };
     const auto found = std::ranges::find_if(pending, explains);

@@ -18,7 +18,7 @@ void report_not_converged(const Pending& missing, Duration bound,
 
 /// Reports what is pending for good to `findings`, and returns the rest.
 std::vector<Pending> explain_dead_ends(std::vector<Pending> pending,
-                                       const std::vector<Hopeless>& dead_ends, Findings& findings);
+                                       const std::vector<DeadEnd>& dead_ends, Findings& findings);
 
 /// Reports each violation of `all` to `findings` as the known hazard that explains it. False, and
 /// nothing is reported, if one of them has no such explanation.

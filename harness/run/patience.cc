@@ -97,12 +97,12 @@ bool Patience::has_backlog_shrunk() {
 }
 
 const Pending* Patience::first_open(const std::vector<Pending>& pending) const {
-  const auto hopeless = world_.hopeless();
+  const auto hopeless = world_.dead_ends();
   for (const auto& each : pending) {
-    const auto is_final = [&each](const Hopeless& one) {
+    const auto is_final = [&each](const DeadEnd& one) {
       return one.explains(each) && !one.is_only_late;
     };
-    if (std::ranges::none_of(hopeless, is_final)) return &each;
+    if (std::ranges::none_of(dead_ends, is_final)) return &each;
   }
   return nullptr;
 }

@@ -59,19 +59,10 @@ class RealCode {
   }
 };
 
-/// A second base of such a kit.
-class HasRealCode {
- public:
-  virtual ~HasRealCode() = default;
-  /// May be null.
-  virtual const RealCode* real_code() const = 0;
-};
-
 /// Null if no kit has any.
 inline const RealCode* real_code_of(const Catalog& catalog) {
   for (const auto& kit : catalog.kits()) {
-    const auto* owner = dynamic_cast<const HasRealCode*>(kit.get());
-    if (owner != nullptr && owner->real_code() != nullptr) return owner->real_code();
+    if (const auto* code = kit->real_code()) return code;
   }
   return nullptr;
 }

@@ -60,7 +60,7 @@ void RunEnding::measure(RunResult& result) {
 }
 
 report::RunEnd RunEnding::end() const {
-  const auto* clients = has_settled_ ? dynamic_cast<const SteppedWorld*>(&run_.world()) : nullptr;
+  const auto* clients = has_settled_ ? run_.world().steps() : nullptr;
   using Phase = report::RunEnd::Phase;
   const auto& scenario = run_.scenario();
   const auto& stop = run_.stop();

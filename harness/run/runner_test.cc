@@ -312,12 +312,11 @@ TEST(RunDirectory, LeavesOtherPeoplesFilesAlone) {
 }
 
 TEST(DeadEnd, ExplainsWorkByKindAndSubjectWhateverItsWording) {
-  const auto end =
-      Hopeless{}.about({.line = "billing lags", .kind = "group", .subject = "billing"});
+  const auto end = DeadEnd{}.about({.line = "billing lags", .kind = "group", .subject = "billing"});
 
   EXPECT_TRUE(end.explains({.line = "reworded", .kind = "group", .subject = "billing"}));
   EXPECT_FALSE(end.explains({.line = "billing lags", .kind = "group", .subject = "audit"}));
-  EXPECT_TRUE(Hopeless{.pending = "billing lags"}.explains({.line = "billing lags"}));
+  EXPECT_TRUE(DeadEnd{.pending = "billing lags"}.explains({.line = "billing lags"}));
 }
 
 }  // namespace

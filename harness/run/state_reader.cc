@@ -32,8 +32,7 @@ StateReader::StateReader(sim::Simulation& simulation, const Setup& setup,
     : simulation_(simulation),
       invariants_(std::move(invariants)),
       has_running_checks_(!std::ranges::all_of(invariants_, &Invariant::is_only_at_end)) {
-  if (const auto* stepped = dynamic_cast<const SteppedSetup*>(&setup))
-    view_ = stepped->watch_state(simulation);
+  if (const auto* stepped = setup.steps()) view_ = stepped->watch_state(simulation);
   for (const auto& invariant : invariants_) findings_.emplace_back(invariant.name);
   simulation.trace().subscribe_selective([last = last_node_change_](const sim::TraceEvent& event) {
     event.subscribe_to<sim::NodeStarted, sim::NodeCrashed, sim::NodeLostPower, sim::NodeExited,

@@ -8,8 +8,7 @@
 
 namespace logquake::scenario {
 
-StepPlayer::StepPlayer(Stage& stage, World& world)
-    : stage_(stage), clients_(dynamic_cast<SteppedWorld*>(&world)) {}
+StepPlayer::StepPlayer(Stage& stage, World& world) : stage_(stage), clients_(world.steps()) {}
 
 Result<StepPlayer::Running> StepPlayer::begin(const Step& step) {
   auto running = start(step);

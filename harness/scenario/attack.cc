@@ -6,7 +6,7 @@
 namespace logquake::scenario {
 namespace {
 
-Duration kill_teller(AttackScript& script, const TellingMoment& event, Duration offset, Kill how) {
+Duration kill_teller(AttackScript& script, const CriticalMoment& event, Duration offset, Kill how) {
   if (how == Kill::power) {
     script.on(event, offset, sim::PowerLoss{"teller"});
   } else {
@@ -24,7 +24,7 @@ void AttackScript::at(Duration offset, sim::Fault fault) {
   chains.push_back({start + offset, {.on = {}, .first = std::move(fault), .links = {}}});
 }
 
-void AttackScript::on(const TellingMoment& event, Duration offset, sim::Fault fault) {
+void AttackScript::on(const CriticalMoment& event, Duration offset, sim::Fault fault) {
   at(offset, std::move(fault));
   chains.back().chain.on =
       sim::OnFact{.kind = event.fact, .where = event.where, .each = {}, .since = start + offset};
@@ -40,13 +40,13 @@ Duration AttackScript::span(Duration low, Duration high) {
       std::min(random.between(low, high), room / 2));
 }
 
-Attack kill_at(std::vector<TellingMoment> events, Kill how) {
+Attack kill_at(std::vector<CriticalMoment> events, Kill how) {
   return {.write = [events = std::move(events), how](AttackScript& script) {
     return kill_teller(script, script.random.pick(events), 0s, how);
   }};
 }
 
-Attack kill_in_recovery(std::string restarted, std::vector<TellingMoment> events, Kill how) {
+Attack kill_in_recovery(std::string restarted, std::vector<CriticalMoment> events, Kill how) {
   const auto write = [restarted = std::move(restarted), events = std::move(events),
                       how](AttackScript& script) {
     script.at(0s, sim::Restart{restarted});

@@ -28,7 +28,7 @@ struct AttackScript {
 
   void at(Duration offset, sim::Fault fault);
   /// At the first such event from `offset` on. The target "teller" is the node that records it.
-  void on(const TellingMoment& event, Duration offset, sim::Fault fault);
+  void on(const CriticalMoment& event, Duration offset, sim::Fault fault);
   /// `delay` after the latest at() or on(), if that was injected.
   void then(Duration delay, sim::Fault fault);
   /// A random time in whole milliseconds; at most half of `room`.
@@ -38,10 +38,10 @@ struct AttackScript {
 enum class Kill : std::uint8_t { process, power };
 
 /// Kills the node that records one of the events, and restarts it.
-Attack kill_at(std::vector<TellingMoment> events, Kill how = Kill::process);
+Attack kill_at(std::vector<CriticalMoment> events, Kill how = Kill::process);
 
 /// The same for events of a recovery, which it first provokes by restarting the target `restarted`.
-Attack kill_in_recovery(std::string restarted, std::vector<TellingMoment> events,
+Attack kill_in_recovery(std::string restarted, std::vector<CriticalMoment> events,
                         Kill how = Kill::process);
 
 }  // namespace logquake::scenario

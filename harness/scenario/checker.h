@@ -129,10 +129,22 @@ class Checker {
   /// Once, where no promise was broken before. Promises of liveness hold only of endings that are
   /// healed.
   virtual void at_end(const Ending& ending, Findings& findings) = 0;
+
+  enum class Selection : std::uint8_t {
+    all_events,
+    subscribed_events,
+    subscribed_events_and_steps
+  };
+  virtual Selection selection() const { return Selection::all_events; }
+  /// Returns the known hazard that caused another checker's violation, if this checker saw one.
+  virtual Grant explain(const report::Violation& /*violation*/) const { return {}; }
 };
 
 /// A checker that is given only the kinds of events that it reads. Its on_fact() declares them first, `event.subscribe_to<A, B>();`, and then feeds its views. An undeclared kind is delivered again only if an `event.as<T>()` matched it the first time.
-class SelectiveChecker : public Checker {};
+class SelectiveChecker : public Checker {
+ public:
+  Selection selection() const override { return Selection::subscribed_events; }
+};
 
 /// Makes one checker per run.
 struct CheckerFactory {

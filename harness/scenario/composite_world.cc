@@ -6,9 +6,9 @@
 namespace logquake::scenario {
 namespace {
 
-template <class Item, class... Arguments>
+template <class Item, class Role, class... Arguments>
 std::vector<Item> from_all(const std::vector<World*>& parts,
-                           std::vector<Item> (World::*items)(Arguments...) const,
+                           std::vector<Item> (Role::*items)(Arguments...) const,
                            Arguments... arguments) {
   std::vector<Item> all;
   for (const auto* part : parts) {
@@ -58,8 +58,8 @@ void CompositeWorld::healed(const std::set<std::string>& gone) {
   for (auto* part : parts_) part->healed(gone);
 }
 
-std::vector<Hopeless> CompositeWorld::hopeless() const {
-  return from_all(parts_, &World::hopeless);
+std::vector<DeadEnd> CompositeWorld::dead_ends() const {
+  return from_all(parts_, &World::dead_ends);
 }
 std::vector<std::string> CompositeWorld::idle() const { return from_all(parts_, &World::idle); }
 std::vector<Pending> CompositeWorld::pending() const { return from_all(parts_, &World::pending); }

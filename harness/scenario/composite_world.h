@@ -22,7 +22,7 @@ class CompositeWorld : public World {
   bool load_done() const override;
   void stop_load() override;
   void healed(const std::set<std::string>& gone) override;
-  std::vector<Hopeless> hopeless() const override;
+  std::vector<DeadEnd> dead_ends() const override;
   std::vector<std::string> idle() const override;
   bool has_load() const override;
   std::vector<Pending> pending() const override;

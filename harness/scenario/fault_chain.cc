@@ -40,8 +40,8 @@ sim::Fault death_of(std::string node, bool loses_power) {
 
 /// Who has the office dies, then who took it over, and each is back a while later.
 std::optional<FaultChain> draw_heirs(const FaultTargets& targets, sim::Random& random) {
-  if (targets.offices.empty()) return std::nullopt;
-  const auto office = random.pick(targets.offices);
+  if (targets.leader_roles.empty()) return std::nullopt;
+  const auto office = random.pick(targets.leader_roles);
   FaultChain chain{.on = {}, .first = sim::ProcessCrash{office}, .links = {}};
   const auto deaths = random.between(2, 4);
   int last = 0;
@@ -94,7 +94,7 @@ std::optional<FaultChain> draw_relay(const FaultTargets& targets, sim::Random& r
 }
 
 /// Some fact that tells, the first time or the hundredth.
-sim::OnFact drawn_moment(const TellingMoment& moment, sim::Random& random) {
+sim::OnFact drawn_moment(const CriticalMoment& moment, sim::Random& random) {
   const auto magnitude = random.below(moment.where.empty() ? 8 : 2);  // one in particular is rare
   const auto occurrence = random.between(1, std::int64_t{1} << magnitude);
   return {.kind = moment.fact,
@@ -103,9 +103,9 @@ sim::OnFact drawn_moment(const TellingMoment& moment, sim::Random& random) {
           .each = {}};
 }
 
-std::optional<TellingMoment> moment_for(const FaultTargets& targets, std::string_view kind,
-                                        sim::Random& random) {
-  std::vector<TellingMoment> moments;
+std::optional<CriticalMoment> moment_for(const FaultTargets& targets, std::string_view kind,
+                                         sim::Random& random) {
+  std::vector<CriticalMoment> moments;
   for (const auto& moment : targets.moments) {
     const auto nodes = struck_by(targets, {"crash", kind});
     const bool may_strike =
@@ -187,15 +187,16 @@ std::optional<FaultChain> draw_narrow_wire(const FaultTargets& targets, sim::Ran
 }
 
 std::optional<FaultChain> draw_deed(const FaultTargets& targets, sim::Random& random) {
-  if (targets.deeds.empty()) return std::nullopt;
-  const auto invoke = [](const OperatorDeed& deed) {
+  if (targets.admin_operations.empty()) return std::nullopt;
+  const auto invoke = [](const AdminOperation& deed) {
     return sim::Invoke{deed.action, deed.argument};
   };
-  FaultChain chain{.on = {}, .first = invoke(random.pick(targets.deeds)), .links = {}};
+  FaultChain chain{.on = {}, .first = invoke(random.pick(targets.admin_operations)), .links = {}};
   const auto more = random.below(3);
   for (std::uint64_t deed = 0; deed < more; ++deed) {
     const auto pause = drawn_span(10ms, 5s, random);
-    chain.links.push_back({static_cast<int>(deed), pause, invoke(random.pick(targets.deeds))});
+    chain.links.push_back(
+        {static_cast<int>(deed), pause, invoke(random.pick(targets.admin_operations))});
   }
   return chain;
 }

@@ -386,7 +386,7 @@ class Draw {
   }
 
   int most_down(const std::string& group) const {
-    if (const auto found = targets_.most_down.find(group); found != targets_.most_down.end())
+    if (const auto found = targets_.max_down.find(group); found != targets_.max_down.end())
       return found->second;
     const auto members =
         std::count_if(targets_.nodes.begin(), targets_.nodes.end(),

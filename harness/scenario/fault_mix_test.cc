@@ -158,9 +158,9 @@ TEST(FaultMix, DrawsAFamilyTheSameWithAndWithoutTheOthers) {
 FaultTargets whole_platform() {
   auto targets = three_brokers();
   targets.nodes.push_back({"client-1", "client", {"network", "crash", "disk", "clock"}});
-  targets.offices = {"leader-of:orders-0", "controller"};
+  targets.leader_roles = {"leader-of:orders-0", "controller"};
   targets.moments = {{"broker.became-leader", "broker"}, {"client.record-sent", "client"}};
-  targets.deeds = {{"stop-broker", "broker-2"}};
+  targets.admin_operations = {{"stop-broker", "broker-2"}};
   targets.sites = {"produce.before-append"};
   targets.clients = {"client-1"};
   return targets;
@@ -255,9 +255,9 @@ TEST(FaultMix, NamesTheStepsOfAChainByTheirNumbers) {
 TEST(FaultMix, KeepsThePlansOfOldMixes) {
   auto targets = whole_platform();
   const auto before = text_of(draw_faults(everything, targets, 180s, 7));
-  targets.offices.clear();
+  targets.leader_roles.clear();
   targets.moments.clear();
-  targets.deeds.clear();
+  targets.admin_operations.clear();
   targets.sites.clear();
 
   EXPECT_EQ(text_of(draw_faults(everything, targets, 180s, 7)), before);

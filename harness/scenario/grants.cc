@@ -50,8 +50,8 @@ Harm harm_of_waiting(const Pending& pending, const Excuse& excuse) {
   return excuse.harms.contains(Harm::outage) ? Harm::outage : main_harm_of(excuse);
 }
 
-Hopeless dead_end(const Pending& pending, const Excuse& excuse, std::string why,
-                  std::vector<std::string> scopes) {
+DeadEnd dead_end(const Pending& pending, const Excuse& excuse, std::string why,
+                 std::vector<std::string> scopes) {
   return {.pending = pending.line,
           .clause = std::string(excuse.clause),
           .why = std::move(why),
@@ -60,14 +60,14 @@ Hopeless dead_end(const Pending& pending, const Excuse& excuse, std::string why,
           .work = pending};
 }
 
-Hopeless Hopeless::about(const Pending& waiting) const {
+DeadEnd DeadEnd::about(const Pending& waiting) const {
   auto same = *this;
   same.pending = waiting.line;
   same.work = waiting;
   return same;
 }
 
-bool Hopeless::explains(const Pending& waiting) const {
+bool DeadEnd::explains(const Pending& waiting) const {
   if (!work || work->kind.empty()) return pending == waiting.line;
   return work->kind == waiting.kind && work->subject == waiting.subject &&
          work->partition == waiting.partition && work->client == waiting.client &&

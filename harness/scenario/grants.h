@@ -20,10 +20,7 @@ Harm main_harm_of(const Excuse& excuse);
 /// The harm of a wait that never ends: an outage, unless the excuse or the kind of wait say otherwise.
 Harm harm_of_waiting(const Pending& pending, const Excuse& excuse);
 /// Says that `pending` never ends, by that excuse.
-Hopeless dead_end(const Pending& pending, const Excuse& excuse, std::string why,
-                  std::vector<std::string> scopes = {});
-
-/// One bar for each harm that some excuse has, with the clauses of those excuses.
-std::vector<Bar> bars_of(const std::vector<const Excuse*>& excuses);
+DeadEnd dead_end(const Pending& pending, const Excuse& excuse, std::string why,
+                 std::vector<std::string> scopes = {});
 
 }  // namespace logquake::scenario

@@ -11,8 +11,6 @@ namespace logquake::scenario {
 class HazardWatch : public SelectiveChecker {
  public:
   void at_end(const Ending&, Findings&) final {}
-  /// Empty unless the hazard's cause occurred, and concerns what the violation is about.
-  virtual Grant explain(const report::Violation& violation) const = 0;
 };
 
 }  // namespace logquake::scenario

@@ -72,7 +72,7 @@ std::string client_step_text(const Step& step) {
 }
 
 std::vector<std::string> client_verbs_of(const Setup& setup) {
-  const auto* stepped = dynamic_cast<const SteppedSetup*>(&setup);
+  const auto* stepped = setup.steps();
   return stepped == nullptr ? std::vector<std::string>() : stepped->client_verbs();
 }
 
@@ -118,7 +118,7 @@ Result<Step> read_step(std::string_view line, const Setup& setup, const Kit& kit
     const auto faults = faults_in_words(step->words, setup, kit, verbs);
     if (!faults) return faults.error();
   } else if (step && step->kind == Step::Kind::client) {
-    const auto checked = dynamic_cast<const SteppedSetup&>(setup).check_step(step->client);
+    const auto checked = setup.steps()->check_step(step->client);
     if (!checked) return bad_step(format("{}: {}", step->client.verb, checked.error().message));
   }
   return step;
@@ -148,7 +148,7 @@ std::string step_text(const Step& step) {
 }
 
 std::vector<std::string> client_steps_of(const Setup& setup) {
-  const auto* stepped = dynamic_cast<const SteppedSetup*>(&setup);
+  const auto* stepped = setup.steps();
   return stepped == nullptr ? std::vector<std::string>() : stepped->client_steps();
 }
 

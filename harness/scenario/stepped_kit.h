@@ -23,7 +23,7 @@ class StateView {
   virtual sim::EventId last_change() const = 0;
 };
 
-/// Implemented by a Setup.
+/// See Setup::steps().
 class SteppedSetup {
  public:
   virtual ~SteppedSetup() = default;
@@ -36,7 +36,7 @@ class SteppedSetup {
   virtual std::shared_ptr<StateView> watch_state(sim::Simulation& simulation) const = 0;
 };
 
-/// Implemented by the World of such a setup. Called outside all tasks; nothing blocks.
+/// See World::steps(). The engine calls it outside all tasks, so nothing may block.
 class SteppedWorld {
  public:
   virtual ~SteppedWorld() = default;

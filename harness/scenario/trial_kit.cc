@@ -304,7 +304,7 @@ class TrialSetup : public Setup {
   std::vector<CheckerFactory> checkers() const override { return {}; }
   FaultTargets targets() const override {
     FaultTargets targets{
-        .nodes = {}, .roles = {"first", "nth:"}, .actions = {"applaud"}, .most_down = {}};
+        .nodes = {}, .roles = {"first", "nth:"}, .actions = {"applaud"}, .max_down = {}};
     for (const auto& node : plan_.nodes) targets.nodes.push_back({node, "trial", {}});
     return targets;
   }

@@ -20,7 +20,7 @@ struct Alternative {
   std::function<SettingChange()> change{};
 };
 
-/// A Kit may also derive from this.
+/// See Kit::tuning().
 class TunableKit {
  public:
   virtual ~TunableKit() = default;

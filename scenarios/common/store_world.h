@@ -21,7 +21,7 @@ class StoreWorld : public World {
   virtual void write_first_round() {}
   /// Of `dependent`, the connectors' pending work, and of its own: what waits for a server that
   /// never recovers.
-  virtual std::vector<Hopeless> dead_ends(const std::vector<Pending>& /*dependent*/) const {
+  virtual std::vector<DeadEnd> dead_ends_of(const std::vector<Pending>& /*dependent*/) const {
     return {};
   }
 };

@@ -32,10 +32,10 @@ class StoreWorlds : public CompositeWorld {
     for (const auto& store : stores_) std::ranges::move(store->clients(), std::back_inserter(all));
     return all;
   }
-  std::vector<Hopeless> dead_ends(const std::vector<Pending>& dependent) const {
-    std::vector<Hopeless> all;
+  std::vector<DeadEnd> dead_ends_of(const std::vector<Pending>& dependent) const {
+    std::vector<DeadEnd> all;
     for (const auto& store : stores_)
-      std::ranges::move(store->dead_ends(dependent), std::back_inserter(all));
+      std::ranges::move(store->dead_ends_of(dependent), std::back_inserter(all));
     return all;
   }
 

@@ -20,8 +20,12 @@
 
 namespace logquake::scenario {
 
+class DatabaseRuntime;
 class DatabaseTrial;
 class Platform;
+class ServerRuntime;
+struct PlannedConnectors;
+struct ProgramPlan;
 
 /// A system's part of one scenario. The functions mean the same as those of Setup.
 class Part : public Subsystem {
@@ -50,6 +54,11 @@ struct SharedSetup {
   std::vector<StoreWorldFactory> store_worlds;
   std::vector<std::unique_ptr<Part>> parts;  // that were read so far
   std::shared_ptr<const Pipeline> pipeline;  // null until all parts have finished
+  // The part of each of these systems sets its pointer. It is null in a kit without that system.
+  const PlannedConnectors* connectors = nullptr;
+  const std::vector<ProgramPlan>* programs = nullptr;
+  ServerRuntime* server_runtime = nullptr;
+  const DatabaseRuntime* database_runtime = nullptr;
 };
 
 /// The lists mean the same as those of Kit, which joins them in the order of its systems.

@@ -27,14 +27,12 @@
 namespace logquake::scenario {
 namespace {
 
-class ConnectPart : public ServerPart, public HasConnectors {
+class ConnectPart : public ServerPart {
  public:
   ConnectPart(SharedSetup& setup, PlannedConnectors connectors)
-      : ServerPart(setup, {command_load()}, {}),
-        setup_(setup),
-        connectors_(std::move(connectors)) {}
-
-  const PlannedConnectors& connectors() const override { return connectors_; }
+      : ServerPart(setup, {command_load()}, {}), setup_(setup), connectors_(std::move(connectors)) {
+    setup.connectors = &connectors_;
+  }
 
   bool add_workload(const std::string& type, TableReader& parameters) override {
     if (!ServerPart::add_workload(type, parameters)) return false;

@@ -189,12 +189,12 @@ bool is_explained(const std::string& message,
     subjects.push_back(word.substr(0, word.find_first_of(":,")));
   for (const auto* clause : {"K-INV-17", "K-INV-80", "K-INV-81", "K-ANO-3", "Z-INV-22"}) {
     for (const auto& watch : watches) {
-      if (dynamic_cast<const HazardWatch&>(*watch).explain({.checker = "liveness",
-                                                            .clause = clause,
-                                                            .message = message,
-                                                            .facts = {},
-                                                            .detail = "",
-                                                            .subjects = subjects}))
+      if (watch->explain({.checker = "liveness",
+                          .clause = clause,
+                          .message = message,
+                          .facts = {},
+                          .detail = "",
+                          .subjects = subjects}))
         return true;
     }
   }

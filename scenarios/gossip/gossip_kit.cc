@@ -75,8 +75,8 @@ class GossipWorld : public World {
     }
     return pending;
   }
-  std::vector<Hopeless> hopeless() const override {
-    std::vector<Hopeless> hopeless;
+  std::vector<DeadEnd> dead_ends() const override {
+    std::vector<DeadEnd> hopeless;
     for (const auto& [node, rumours] : knowledge_->missing()) {
       if (!knowledge_->are_unknown_without(gone_, rumours)) continue;
       // What nobody knows at all has been lost: no absence excuses that, only a damaged disk does.
@@ -230,7 +230,6 @@ class GossipKit : public Kit {
       choices.push_back({std::string(row.name), std::string(row.about)});
     return choices;
   }
-  std::vector<Bar> bars() const override { return bars_of(excuses()); }
   std::vector<const Excuse*> excuses() const override {
     return {excuses::of_gossip.begin(), excuses::of_gossip.end()};
   }

@@ -54,7 +54,7 @@ Duration end_of_writes(const KafkaPlan& plan) {
   return end > Duration::zero() ? end : never;
 }
 
-TellingMoment leader_appends() {
+CriticalMoment leader_appends() {
   return {"broker.batch-appended", "broker", {{"as_leader", "true"}}};
 }
 
@@ -62,7 +62,7 @@ TellingMoment leader_appends() {
 /// The next append, too, might come only during a later attack.
 bool must_name_victims(const FaultTargets& targets) {
   return std::ranges::any_of(
-      targets.moments, [](const TellingMoment& each) { return each.where.contains("program"); });
+      targets.moments, [](const CriticalMoment& each) { return each.where.contains("program"); });
 }
 
 class BrokerAttacks {
@@ -142,7 +142,7 @@ class BrokerAttacks {
 
   /// The broker that stores a group's offsets loses power, and their readers start again.
   Duration cut_coordinator_power(AttackScript& script) const {
-    auto victims = script.targets.offices;
+    auto victims = script.targets.leader_roles;
     std::erase_if(victims, [](const std::string& role) {
       return !role.starts_with(format("leader-of:{}-", kafka::offsets_topic));
     });
@@ -242,7 +242,7 @@ Duration lose_produce_replies(AttackScript& script) {
 
 /// Power loss right after a commit, or after several that the log's readers have not received.
 Duration cut_database_power(AttackScript& script) {
-  const TellingMoment commit{"database.transaction-committed", "database"};
+  const CriticalMoment commit{"database.transaction-committed", "database"};
   const sim::PowerLoss power_loss{"teller", {}, sim::PowerFate::lost};
   Duration lag{};
   if (script.random.chance({1, 3})) {
@@ -279,9 +279,9 @@ void add_broker_attacks(const KafkaPlan& plan, bool is_assumed, std::vector<Atta
 }
 
 void add_consumer_attacks(const KafkaPlan& plan, bool is_assumed, std::vector<Attack>& attacks) {
-  std::vector<TellingMoment> work;
-  std::vector<TellingMoment> rebalance;
-  std::vector<TellingMoment> early_commits;
+  std::vector<CriticalMoment> work;
+  std::vector<CriticalMoment> rebalance;
+  std::vector<CriticalMoment> early_commits;
   for (const auto& group : plan.consume) {
     const auto& id = group.workload.config.at("group.id");
     const bool takes_time = group.workload.processing > Duration::zero();
@@ -305,13 +305,13 @@ void add_consumer_attacks(const KafkaPlan& plan, bool is_assumed, std::vector<At
 }
 
 void add_connect_attacks(const KafkaPlan& plan, std::vector<Attack>& attacks) {
-  std::vector<TellingMoment> work;
+  std::vector<CriticalMoment> work;
   if (!plan.sinks.empty()) work.push_back({"connect.sink-put-completed", "connect"});
   if (plan.sinks.empty() || plan.sinks.size() < plan.operations.connectors.size())
     work.push_back({"connect.record-produced", "connect"});
   attacks.push_back(kill_at(std::move(work)));
 
-  std::vector<TellingMoment> recovery{{"connect.task-started", "connect"}};
+  std::vector<CriticalMoment> recovery{{"connect.task-started", "connect"}};
   if (plan.cluster.connect_workers > 1) recovery.push_back({"connect.group-joined", "connect"});
   // The event comes when the snapshot's rows have been read, and none has been sent.
   if (plan.capture_delay > Duration::zero()) recovery.push_back({"cdc.snapshot-taken", "connect"});

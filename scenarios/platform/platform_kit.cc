@@ -20,12 +20,13 @@ struct PlatformName {
   const RealCode* real_code = nullptr;
 };
 
-class PlatformKit : public Kit, public HasRealCode, public TunableKit {
+class PlatformKit : public Kit, public TunableKit {
  public:
   PlatformKit(PlatformName name, std::vector<Choice> keys, Systems systems)
       : name_(name), keys_(std::move(keys)), systems_(std::move(systems)) {}
 
   std::string_view name() const override { return name_.name; }
+  const TunableKit* tuning() const override { return this; }
   std::string_view about() const override { return name_.about; }
   std::string_view extends() const override { return name_.extends; }
   const RealCode* real_code() const override { return name_.real_code; }
@@ -48,7 +49,6 @@ class PlatformKit : public Kit, public HasRealCode, public TunableKit {
   std::vector<sim::BuggifySite> buggify_sites() const override {
     return all(&System::buggify_sites);
   }
-  std::vector<Bar> bars() const override { return bars_of(excuses()); }
   std::vector<std::string> fact_kinds() const override {
     return sim::kinds_of(facts_of(*systems_));
   }

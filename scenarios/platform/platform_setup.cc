@@ -29,13 +29,6 @@ bool can_run(const SharedSetup& setup, const std::string& checker) {
   return runtime == nullptr || runtime->admit_checker(checker);
 }
 
-template <class Runtime>
-bool has_part(const SharedSetup& setup) {
-  return std::ranges::any_of(setup.parts, [](const auto& part) {
-    return dynamic_cast<const Runtime*>(part.get()) != nullptr;
-  });
-}
-
 void expect_model(const Value* runtime, const std::string& table, Problems& problems) {
   if (runtime == nullptr || runtime->text() == "model") return;
   problems.add(
@@ -88,12 +81,12 @@ void PlatformSetup::refuse_equal_names(TableReader& root) const {
 
 void PlatformSetup::refuse_missing_runtimes(TableReader& root) const {
   const auto& document = root.table_value();
-  if (!has_part<ServerRuntime>(*shared_)) {
+  if (shared_->server_runtime == nullptr) {
     for (const auto* table : {"cluster", "connect"})
       expect_model(runtime_of(document, table), table, root.problems());
   }
   const auto* databases = document.find("database");
-  if (databases == nullptr || has_part<DatabaseRuntime>(*shared_)) return;
+  if (databases == nullptr || shared_->database_runtime != nullptr) return;
   expect_model(databases->find("runtime"), "database", root.problems());  // a single [database]
   std::size_t at = 0;
   for (const auto& table : databases->elements())

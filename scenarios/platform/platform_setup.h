@@ -34,6 +34,7 @@ class PlatformSetup : public Setup, public SteppedSetup {
   std::vector<Door> doors() const override;
   std::unique_ptr<World> build(sim::Simulation& simulation) const override;
 
+  const SteppedSetup* steps() const override { return this; }
   std::vector<std::string> client_verbs() const override;
   Status check_step(const ClientCall& step) const override;
   std::vector<std::string> client_steps() const override;

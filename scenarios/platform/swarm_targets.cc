@@ -42,7 +42,7 @@ constexpr std::int32_t most_offices_of_a_topic = 4;  // chosen: of one topic; th
 void add_topic(std::string_view topic, std::int32_t partitions, FaultTargets& targets) {
   for (std::int32_t partition = 0; partition < std::min(partitions, most_offices_of_a_topic);
        ++partition)
-    targets.offices.push_back(format("leader-of:{}-{}", topic, partition));
+    targets.leader_roles.push_back(format("leader-of:{}-{}", topic, partition));
 }
 
 /// The topics that the sinks read: sources make them while the platform runs.
@@ -63,12 +63,12 @@ std::set<std::string> topics_of_sinks(const PlannedConnectors& connectors) {
 
 void add_offices(const KafkaPlan& plan, const PlannedConnectors& connectors,
                  FaultTargets& targets) {
-  targets.offices.emplace_back("controller");
+  targets.leader_roles.emplace_back("controller");
   if (plan.cluster.connect_workers > 1) {
-    targets.offices.emplace_back("connect-leader");
-    targets.offices.emplace_back("connect-follower");
+    targets.leader_roles.emplace_back("connect-leader");
+    targets.leader_roles.emplace_back("connect-follower");
   }
-  if (plan.cluster.zookeeper_servers > 1) targets.offices.emplace_back("zk-leader");
+  if (plan.cluster.zookeeper_servers > 1) targets.leader_roles.emplace_back("zk-leader");
   for (const auto& topic : plan.operations.topics)
     add_topic(topic.name, std::max(topic.partitions, 1), targets);
   for (const auto& topic : topics_of_sinks(connectors)) add_topic(topic, 1, targets);
@@ -79,7 +79,7 @@ void add_offices(const KafkaPlan& plan, const PlannedConnectors& connectors,
   const auto config = broker_config_of(plan.cluster);
   if (!config) return;  // that has been told
   for (const auto& group : groups) {
-    targets.offices.push_back(
+    targets.leader_roles.push_back(
         format("leader-of:{}-{}", kafka::offsets_topic,
                kafka::partition_of_group(group, config->offsets_topic_num_partitions)));
   }
@@ -104,7 +104,7 @@ void spare_only_copies(const KafkaPlan& plan, FaultTargets& targets) {
 /// What changes topics and takes nothing from them that somebody waits for.
 void add_administration(const KafkaPlan& plan, FaultTargets& targets) {
   const auto add = [&targets](std::string_view action, std::string argument) {
-    targets.deeds.push_back({std::string(action), std::move(argument)});
+    targets.admin_operations.push_back({std::string(action), std::move(argument)});
   };
   constexpr std::int32_t most_growth = 2;  // chosen: partitions that a topic may get
   for (const auto& topic : plan.operations.topics) {
@@ -133,17 +133,18 @@ void add_administration(const KafkaPlan& plan, FaultTargets& targets) {
 void add_deeds(const KafkaPlan& plan, FaultTargets& targets) {
   const bool has_zookeeper = !plan.cluster.release.features.kraft;
   for (const auto& broker : Cluster(plan.cluster).broker_nodes()) {
-    targets.deeds.push_back({std::string(stop_broker_action), broker});
-    if (has_zookeeper) targets.deeds.push_back({"expire-session", broker});
+    targets.admin_operations.push_back({std::string(stop_broker_action), broker});
+    if (has_zookeeper) targets.admin_operations.push_back({"expire-session", broker});
   }
   if (plan.cluster.connect_workers > 1) {
     for (const auto& worker : Cluster(plan.cluster).connect_nodes())
-      targets.deeds.push_back({std::string(stop_worker_action), worker});
+      targets.admin_operations.push_back({std::string(stop_worker_action), worker});
   }
-  if (has_zookeeper) targets.deeds.push_back({"remove-znode", "/controller"});
-  targets.deeds.push_back({"impersonate", broker_node(kafka::BrokerId(1))});  // is refused
+  if (has_zookeeper) targets.admin_operations.push_back({"remove-znode", "/controller"});
+  targets.admin_operations.push_back(
+      {"impersonate", broker_node(kafka::BrokerId(1))});  // is refused
   for (const auto& connector : plan.operations.names)
-    targets.deeds.push_back({"restart-connector", connector});
+    targets.admin_operations.push_back({"restart-connector", connector});
   if (plan.is_administered) add_administration(plan, targets);
 }
 

@@ -93,7 +93,7 @@ class PostgresPart : public DatabaseServerPart {
     targets.attacks.push_back(kill_at({{"postgres.commit-visible", "database"}}, Kill::power));
     for (const auto& server : servers) {
       if (!server.is_postgres || server.primary.empty()) continue;
-      targets.deeds.push_back({std::string(failover_action), server.node});
+      targets.admin_operations.push_back({std::string(failover_action), server.node});
       targets.attacks.push_back({[node = server.primary](AttackScript& script) {
                                    return promote_lagging_standby(script, node);
                                  },

@@ -20,7 +20,7 @@ constexpr int minor_weight = 5;
 
 using ProgramAttack = std::function<Duration(AttackScript&, const ProgramPlan&)>;
 
-TellingMoment event_of(const ProgramPlan& program, std::string_view kind) {
+CriticalMoment event_of(const ProgramPlan& program, std::string_view kind) {
   return {std::string(kind), program.name, {{"program", program.name}}};
 }
 

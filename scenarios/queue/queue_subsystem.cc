@@ -90,7 +90,7 @@ class QueuePart : public Part {
       targets.clients.push_back(format("receiver-{}", number));
     if (plan_.cluster.nodes.empty()) return;
     targets.roles.emplace_back("queue-leader");
-    targets.offices.emplace_back("queue-leader");
+    targets.leader_roles.emplace_back("queue-leader");
     targets.attacks.push_back(kill_at({{"queue.moved", "rabbit"}}, Kill::power));
     if (!plan_.receivers.empty())
       targets.attacks.push_back(

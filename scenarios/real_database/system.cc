@@ -21,6 +21,7 @@ namespace {
 class RealDatabasePart final : public Part, public DatabaseRuntime {
  public:
   RealDatabasePart(TableReader& root, SharedSetup& setup) : setup_(setup) {
+    setup.database_runtime = this;
     if (!has_real_databases(root.table_value())) return;
     document_ = root.table_value();
     software_ = database_software(document_);

@@ -27,8 +27,10 @@ namespace {
 
 class RealServersPart : public Part, public ServerRuntime {
  public:
-  RealServersPart(TableReader& root, const SharedSetup& setup)
-      : real_(real::read_real_plan(root, setup.plan)), setup_(setup) {}
+  RealServersPart(TableReader& root, SharedSetup& setup)
+      : real_(real::read_real_plan(root, setup.plan)), setup_(setup) {
+    setup.server_runtime = this;
+  }
 
   bool add_workload(const std::string& /*type*/, TableReader& /*parameters*/) override {
     return false;
@@ -76,7 +78,7 @@ class RealServersPart : public Part, public ServerRuntime {
     return false;
   }
 
-  std::unique_ptr<World> build_servers(sim::Simulation& simulation) const override {
+  std::unique_ptr<ServersWorld> build_servers(sim::Simulation& simulation) const override {
     return real::real_world(simulation, real_, setup_, programs_in(setup_), skipped_checkers_);
   }
 

@@ -139,7 +139,7 @@ class AppsPart : public Part {
       for (const auto fact : {services::WorkBegan::kind, services::TransactionCommitted::kind,
                               services::EventSent::kind, services::WorkEnded::kind})
         targets.moments.push_back({std::string(fact), service.name});
-      std::vector<TellingMoment> work;
+      std::vector<CriticalMoment> work;
       for (const auto* event : {"service.committed", "service.event-sent", "service.work-ended"})
         work.push_back({event, service.name, {{"service", service.name}}});
       if (!service.jobs.empty()) work.push_back({"scheduler.run-began", service.name});

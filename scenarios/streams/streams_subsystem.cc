@@ -256,7 +256,7 @@ class StreamsPart : public Part {
     for (const auto& application : plan_.applications) {
       for (const auto& node : application.nodes()) {
         targets.nodes.push_back({node, application.id(), {}});
-        targets.deeds.push_back({"stop-streams", node});
+        targets.admin_operations.push_back({"stop-streams", node});
       }
       for (const auto fact : {streams::TaskStarted::kind, streams::TaskClosed::kind,
                               streams::RecordTaken::kind, streams::RecordEmitted::kind})

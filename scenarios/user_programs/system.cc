@@ -45,12 +45,13 @@ Duration start_patience(const Value& root) {
 
 class ProgramsPart : public Part {
  public:
-  ProgramsPart(TableReader& root, const SharedSetup& setup)
+  ProgramsPart(TableReader& root, SharedSetup& setup)
       : programs_(read_programs(root, root.has("program") ? setup.doors() : std::vector<Door>())),
         start_patience_(start_patience(root.table_value())),
-        setup_(setup) {}
+        setup_(setup) {
+    setup.programs = &programs_;
+  }
 
-  const std::vector<ProgramPlan>& programs() const { return programs_; }
   Stage stage() const override { return Stage::programs; }
 
   void rehearse(const Value& document, Problems& problems) const override {
@@ -99,7 +100,7 @@ class ProgramsPart : public Part {
           targets.nodes.back().spared = {"network", "crash", "disk", "clock", "aimed"};
       }
       if (program.is_spared) continue;
-      std::vector<TellingMoment> events;
+      std::vector<CriticalMoment> events;
       for (const auto& [name, pattern] : program.events)
         events.push_back({std::string(ProgramEvent::kind),
                           program.name,
@@ -203,8 +204,9 @@ System programs_system() {
 }
 
 const std::vector<ProgramPlan>& programs_in(const SharedSetup& setup) {
-  const auto own = std::ranges::find(setup.parts, Part::Stage::programs, &Part::stage);
-  return dynamic_cast<const ProgramsPart&>(**own).programs();
+  LOGQUAKE_CHECK(setup.programs != nullptr,
+                 "the system of programs is read before those that use it");
+  return *setup.programs;
 }
 
 }  // namespace logquake::scenario

@@ -23,6 +23,7 @@ namespace {
 class ZookeeperKit : public Kit, public TunableKit {
  public:
   std::string_view name() const override { return "zookeeper"; }
+  const TunableKit* tuning() const override { return this; }
   std::string_view about() const override {
     return "a ZooKeeper ensemble or a single server, and clients that use its recipes";
   }
@@ -34,7 +35,6 @@ class ZookeeperKit : public Kit, public TunableKit {
   std::vector<std::string> file_keys() const override { return {"zookeeper.zoo_cfg"}; }
   std::vector<Choice> workloads() const override { return ZookeeperSetup::workload_types(); }
   std::vector<Choice> checkers() const override { return ZookeeperSetup::checker_names(); }
-  std::vector<Bar> bars() const override { return bars_of(excuses()); }
   std::vector<const Excuse*> excuses() const override {
     return {excuses::of_zookeeper.begin(), excuses::of_zookeeper.end()};
   }

@@ -97,8 +97,8 @@ FaultTargets ZookeeperSetup::targets() const {
   for (const auto& node : client_nodes(plan_))
     targets.nodes.push_back({node, "client", {"network", "crash", "disk", "clock"}});
   targets.roles = {"zk-leader", "zk-follower"};
-  targets.most_down["zookeeper"] = std::max(1, plan_.ensemble.most_down());
-  if (!plan_.ensemble.is_standalone()) targets.offices = targets.roles;
+  targets.max_down["zookeeper"] = std::max(1, plan_.ensemble.most_down());
+  if (!plan_.ensemble.is_standalone()) targets.leader_roles = targets.roles;
   if (!plan_.ensemble.is_standalone()) targets.attacks.push_back(zookeeper_sync_attack());
   targets.attacks.push_back({cut_zookeeper_power, 2});
   for (const auto fact : telling_facts) targets.moments.push_back({std::string(fact), "zookeeper"});

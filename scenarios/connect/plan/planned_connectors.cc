@@ -19,12 +19,8 @@ void PlannedConnectors::update(const KafkaPlan& plan) {
 }
 
 const PlannedConnectors& connectors_in(const SharedSetup& setup) {
-  for (const auto& part : setup.parts) {
-    if (const auto* owner = dynamic_cast<const HasConnectors*>(part.get()))
-      return owner->connectors();
-  }
   static const PlannedConnectors none;
-  return none;
+  return setup.connectors == nullptr ? none : *setup.connectors;
 }
 
 }  // namespace logquake::scenario

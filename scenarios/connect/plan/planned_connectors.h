@@ -18,13 +18,6 @@ struct PlannedConnectors {
   void update(const KafkaPlan& plan);
 };
 
-/// The Part that has read the connectors also derives from this.
-class HasConnectors {
- public:
-  virtual ~HasConnectors() = default;
-  virtual const PlannedConnectors& connectors() const = 0;
-};
-
 /// Empty on a platform without Connect. Valid as long as `setup`.
 const PlannedConnectors& connectors_in(const SharedSetup& setup);
 

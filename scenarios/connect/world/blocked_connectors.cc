@@ -9,10 +9,10 @@
 
 namespace logquake::scenario {
 
-std::vector<Hopeless> blocked_connectors(const ConnectWorld& world, const KafkaPlan& plan,
-                                         const CleanHistory& history,
-                                         const std::vector<Pending>& pending) {
-  std::vector<Hopeless> found;
+std::vector<DeadEnd> blocked_connectors(const ConnectWorld& world, const KafkaPlan& plan,
+                                        const CleanHistory& history,
+                                        const std::vector<Pending>& pending) {
+  std::vector<DeadEnd> found;
   const auto& log = history.transactions();
   if (plan.cluster.connect_workers == 0 || !log.is_used()) return found;
   const auto& worker = plan.worker;

@@ -8,8 +8,8 @@
 namespace logquake::scenario {
 
 /// Explains the lines of `pending` that wait for such a transaction (K-INV-91).
-std::vector<Hopeless> blocked_connectors(const ConnectWorld& world, const KafkaPlan& plan,
-                                         const CleanHistory& history,
-                                         const std::vector<Pending>& pending);
+std::vector<DeadEnd> blocked_connectors(const ConnectWorld& world, const KafkaPlan& plan,
+                                        const CleanHistory& history,
+                                        const std::vector<Pending>& pending);
 
 }  // namespace logquake::scenario

@@ -100,16 +100,16 @@ void ConnectWorld::healed(const std::set<std::string>& gone) {
     workers_left_ -= gone.contains(node) ? 1 : 0;
 }
 
-std::vector<Hopeless> ConnectWorld::missing_workers() const {
-  std::vector<Hopeless> all;
+std::vector<DeadEnd> ConnectWorld::missing_workers() const {
+  std::vector<DeadEnd> all;
   for (const auto& each : workers_left_ == 0 ? pending() : std::vector<Pending>())
     all.push_back(
         dead_end(each, excuses::client_is_gone, "every Connect worker is permanently down"));
   return all;
 }
 
-std::vector<Hopeless> ConnectWorld::stuck_on_postgres() const {
-  std::vector<Hopeless> all;
+std::vector<DeadEnd> ConnectWorld::stuck_on_postgres() const {
+  std::vector<DeadEnd> all;
   for (const auto& each : pending()) {
     const auto* capture = wal_ && each.kind == pending_capture ? wal_->find(each.subject) : nullptr;
     if (capture != nullptr && capture->is_streaming() && capture->slot().is_failover) {
@@ -173,12 +173,12 @@ std::vector<Pending> ConnectWorld::pending() const {
 
 // A worker that has read more of the config topic than it has now never agrees with the others
 // (C-GRP-4), where nobody restarts it.
-std::vector<Hopeless> ConnectWorld::endless_rebalances(const World& whole) const {
+std::vector<DeadEnd> ConnectWorld::endless_rebalances(const World& whole) const {
   if (!stale_workers_ || plan_.operations.restarts_failed || !assignments_->is_in_storm())
     return {};
   const auto* lost = stale_workers_->loss();
   if (lost == nullptr) return {};
-  std::vector<Hopeless> all;
+  std::vector<DeadEnd> all;
   for (const Pending& each : whole.pending()) {
     all.push_back(dead_end(each, *lost->entry,
                            "the workers rebalance forever, because the config topic lost records "
@@ -189,9 +189,9 @@ std::vector<Hopeless> ConnectWorld::endless_rebalances(const World& whole) const
 }
 
 // A sink that still comes to new records is slow, and not stuck.
-std::vector<Hopeless> ConnectWorld::rows_of_busy_sinks(const World& whole) const {
+std::vector<DeadEnd> ConnectWorld::rows_of_busy_sinks(const World& whole) const {
   constexpr Duration lately = 5s;  // chosen: many polls
-  std::vector<Hopeless> late;
+  std::vector<DeadEnd> late;
   std::set<std::string> unput;  // subjects
   for (const auto& rows : rows_) {
     std::int64_t count = 0;
@@ -207,10 +207,10 @@ std::vector<Hopeless> ConnectWorld::rows_of_busy_sinks(const World& whole) const
   return late;
 }
 
-std::optional<std::vector<Hopeless>> ConnectWorld::delayed_rebalance(const World& whole) const {
+std::optional<std::vector<DeadEnd>> ConnectWorld::delayed_rebalance(const World& whole) const {
   constexpr Duration round = 30s;  // chosen: to join, to start, and to catch up
   if (const auto ends = assignments_->delay_ends(); ends && simulation_.now() < *ends + round) {
-    std::vector<Hopeless> all;
+    std::vector<DeadEnd> all;
     for (const Pending& each : whole.pending()) {
       all.push_back({each.line,
                      {},

@@ -55,11 +55,11 @@ class ConnectWorld : public World {
   std::map<std::string, std::int64_t> counts() const override { return terminals_.counts(); }
 
   // Each explains lines of whole.pending(), or returns nothing.
-  std::vector<Hopeless> missing_workers() const;
-  std::vector<Hopeless> stuck_on_postgres() const;
-  std::vector<Hopeless> endless_rebalances(const World& whole) const;
-  std::optional<std::vector<Hopeless>> delayed_rebalance(const World& whole) const;
-  std::vector<Hopeless> rows_of_busy_sinks(const World& whole) const;
+  std::vector<DeadEnd> missing_workers() const;
+  std::vector<DeadEnd> stuck_on_postgres() const;
+  std::vector<DeadEnd> endless_rebalances(const World& whole) const;
+  std::optional<std::vector<DeadEnd>> delayed_rebalance(const World& whole) const;
+  std::vector<DeadEnd> rows_of_busy_sinks(const World& whole) const;
 
   /// Names a wait for a slot as the cause of a table's stall that has no other.
   void explain_table_stall(Outage& stall) const;

@@ -123,7 +123,7 @@ std::vector<std::string> ClientTroubles::transactional_ids_of(
   return ids;
 }
 
-std::optional<Hopeless> ClientTroubles::transaction_loop(const Pending& pending) const {
+std::optional<DeadEnd> ClientTroubles::transaction_loop(const Pending& pending) const {
   for (const auto& [node, id] : ids_) {
     const auto timeouts = transaction_timeouts_.find(id);
     // A client's name begins with that of its node.
@@ -244,7 +244,7 @@ std::optional<ClientTroubles::Cause> ClientTroubles::transaction_timeout(Instant
 }
 
 // One timeout may be a single large poll; after two the group is in a loop.
-std::optional<Hopeless> ClientTroubles::commit_loop(
+std::optional<DeadEnd> ClientTroubles::commit_loop(
     const std::string& group, const Pending& pending,
     const std::vector<std::string>& transactional_ids) const {
   const auto count = [](const std::map<std::string, int>& timeouts, const std::string& name) {

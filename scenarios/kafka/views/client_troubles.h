@@ -48,7 +48,7 @@ class ClientTroubles {
   std::vector<OfflineGroup> offline_groups() const;
   std::vector<std::string> transactional_ids_of(const std::vector<std::string>& nodes) const;
   /// The open transaction that `pending` waits for, if its producer times out again and again.
-  std::optional<Hopeless> transaction_loop(const Pending& pending) const;
+  std::optional<DeadEnd> transaction_loop(const Pending& pending) const;
 
   /// Why the topic accepted no writes during that time; empty if the run does not show it.
   Cause why_unwritable(const std::string& topic, Instant from, Instant to) const;
@@ -56,8 +56,8 @@ class ClientTroubles {
   std::optional<Cause> transaction_timeout(Instant from, Instant to) const;
 
   /// Why the group can never commit, as a dead end for `pending`; nothing without evidence.
-  std::optional<Hopeless> commit_loop(const std::string& group, const Pending& pending,
-                                      const std::vector<std::string>& transactional_ids = {}) const;
+  std::optional<DeadEnd> commit_loop(const std::string& group, const Pending& pending,
+                                     const std::vector<std::string>& transactional_ids = {}) const;
 
  private:
   void on_partition_fact(const sim::TraceEvent& event);

@@ -79,11 +79,11 @@ void ClusterWorld::add_roles() {
   });
 }
 
-std::optional<Hopeless> ClusterWorld::never_ready(const OperatorProgress& progress) const {
+std::optional<DeadEnd> ClusterWorld::never_ready(const OperatorProgress& progress) const {
   for (const auto& topic : plan_.operations.topics) {
     if (topic.name != progress.refused_topic) continue;
     if (const auto hold = hold_on_topic(topic, plan_.cluster))
-      return Hopeless{"an admin operation was rejected: " + progress.refused, {}, *hold};
+      return DeadEnd{"an admin operation was rejected: " + progress.refused, {}, *hold};
   }
   constexpr Duration patience = 60s;  // chosen: several starts of every broker
   const auto serving = view_->serving().size();
@@ -92,7 +92,7 @@ std::optional<Hopeless> ClusterWorld::never_ready(const OperatorProgress& progre
     return std::nullopt;
   const auto hold = hold_on_brokers(plan_.cluster);
   if (broker_exit_->empty() || !hold) return std::nullopt;
-  return Hopeless{
+  return DeadEnd{
       format("{} of {} brokers are serving: {}", serving, plan_.cluster.brokers, *broker_exit_),
       {},
       *hold};
@@ -177,8 +177,8 @@ std::string ClusterWorld::lost_quorum() const {
       is_kraft ? "KRaft" : "ZooKeeper", left, voters.size(), is_kraft ? "voters" : "servers");
 }
 
-std::optional<Hopeless> ClusterWorld::dead_end_of_group(const std::string& group,
-                                                        const Pending& pending) const {
+std::optional<DeadEnd> ClusterWorld::dead_end_of_group(const std::string& group,
+                                                       const Pending& pending) const {
   const auto nodes = consumer_nodes(plan_);
   const auto groups = groups_of_consumers(plan_);
   std::vector<std::string> transactional_ids;
@@ -193,8 +193,8 @@ std::optional<Hopeless> ClusterWorld::dead_end_of_group(const std::string& group
                   {report::group_scope(group)});
 }
 
-std::vector<Hopeless> ClusterWorld::dead_ends_of(const std::vector<Pending>& pending) const {
-  std::vector<Hopeless> found;
+std::vector<DeadEnd> ClusterWorld::dead_ends_of(const std::vector<Pending>& pending) const {
+  std::vector<DeadEnd> found;
   if (const auto why = lost_quorum(); !why.empty()) {
     for (const auto& each : pending)
       found.push_back(dead_end({each.line, each.clause}, excuses::lost_quorum, why));

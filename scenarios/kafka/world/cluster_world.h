@@ -66,12 +66,12 @@ class ClusterWorld : public World {
   std::map<std::string, std::int64_t> counts() const override;
   /// What of `pending` waits for a quorum or for consumers that never return, or for a group that
   /// can never commit.
-  std::vector<Hopeless> dead_ends_of(const std::vector<Pending>& pending) const;
+  std::vector<DeadEnd> dead_ends_of(const std::vector<Pending>& pending) const;
 
   /// Where the plan asks for it, a new consumer reads all topics once `whole` has finished its load.
   void add_final_reader(const World& whole);
   /// Why the settings alone keep the cluster from starting.
-  std::optional<Hopeless> never_ready(const OperatorProgress& progress) const;
+  std::optional<DeadEnd> never_ready(const OperatorProgress& progress) const;
   std::vector<GroupBehind> groups_behind(std::size_t most = SIZE_MAX) const;
   /// Restarts brokers with an offline log directory or a wrong topic id, as an operator would.
   void repair(sim::Node& terminal) const { degraded_brokers_->treat(simulation_, terminal); }
@@ -96,7 +96,7 @@ class ClusterWorld : public World {
   bool are_copies_done() const;
   /// "only 1 of 2 KRaft voters is left"; empty while a majority is.
   std::string lost_quorum() const;
-  std::optional<Hopeless> dead_end_of_group(const std::string& group, const Pending& pending) const;
+  std::optional<DeadEnd> dead_end_of_group(const std::string& group, const Pending& pending) const;
 
   sim::Simulation& simulation_;
   const KafkaPlan& plan_;

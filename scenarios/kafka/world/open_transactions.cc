@@ -51,9 +51,9 @@ bool is_open_transaction_of(const Pending& pending, const std::string& client,
          });
 }
 
-std::vector<Hopeless> hanging_transactions(const CleanHistory& history, const KafkaPlan& plan,
-                                           const std::vector<Pending>& pending) {
-  std::vector<Hopeless> found;
+std::vector<DeadEnd> hanging_transactions(const CleanHistory& history, const KafkaPlan& plan,
+                                          const std::vector<Pending>& pending) {
+  std::vector<DeadEnd> found;
   if (!history.transactions().is_used()) return found;
   const auto config = broker_config_of(plan.cluster);
   const auto explain = [&](const Grant& grant, const auto& waits,

@@ -12,7 +12,7 @@ std::vector<Pending> pending_transactions(const TransactionLog& log, const Kafka
 /// Whether `pending` is a transaction that this client has open.
 bool is_open_transaction_of(const Pending& pending, const std::string& client,
                             const TransactionLog& log);
-std::vector<Hopeless> hanging_transactions(const CleanHistory& history, const KafkaPlan& plan,
-                                           const std::vector<Pending>& pending);
+std::vector<DeadEnd> hanging_transactions(const CleanHistory& history, const KafkaPlan& plan,
+                                          const std::vector<Pending>& pending);
 
 }  // namespace logquake::scenario

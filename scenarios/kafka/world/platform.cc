@@ -19,8 +19,9 @@
 
 namespace logquake::scenario {
 
-Platform::Platform(sim::Simulation& on, const World& world)
+Platform::Platform(sim::Simulation& on, const ServersWorld& world)
     : simulation(on),
+      servers_(world),
       worlds_{&world},
       view_(sim::SharedView<ClusterView>().fed_by(on.trace())),
       client_troubles_(sim::SharedView<ClientTroubles>().fed_by(on.trace())) {}
@@ -63,9 +64,9 @@ std::optional<Pending> Platform::lag_of(const std::string& group, const std::str
   return {};
 }
 
-std::optional<Hopeless> Platform::dead_end_of(const std::string& group,
-                                              const std::vector<std::string>& nodes,
-                                              const std::set<std::string>& gone) const {
+std::optional<DeadEnd> Platform::dead_end_of(const std::string& group,
+                                             const std::vector<std::string>& nodes,
+                                             const std::set<std::string>& gone) const {
   if (std::ranges::all_of(nodes, [&gone](const auto& node) { return gone.contains(node); }))
     return dead_end({}, excuses::client_is_gone, "its instances are permanently down",
                     {report::group_scope(group)});
@@ -80,11 +81,6 @@ bool Platform::is_at_rest() const {
   return std::ranges::all_of(worlds_, &World::load_done) &&
          std::ranges::all_of(worlds_, &World::is_settled) &&
          std::ranges::all_of(view_->partitions(), is_readable);
-}
-
-ledger::Readers* Platform::readers() const {
-  const auto* kafka = dynamic_cast<const HasReaders*>(worlds_.front());
-  return kafka == nullptr ? nullptr : &kafka->readers();
 }
 
 void Platform::note_offset(const std::string& group, const std::string& partition,

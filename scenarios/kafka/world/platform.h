@@ -13,6 +13,7 @@
 #include <utility>
 #include <vector>
 
+#include "harness/scenario/composite_world.h"
 #include "harness/scenario/kit.h"
 #include "models/broker/group_facts.h"
 #include "scenarios/common/client_nodes.h"
@@ -30,17 +31,17 @@ namespace ledger {
 class Readers;
 }
 
-/// A world with a ledger, in which applications on top of Kafka register their consumers.
-class HasReaders {
+/// The world of the brokers, databases and workers, on which applications run.
+class ServersWorld : public CompositeWorld {
  public:
-  virtual ~HasReaders() = default;
-  virtual ledger::Readers& readers() const = 0;
+  /// Returns where applications register their consumers, or null if the world keeps no ledger.
+  virtual ledger::Readers* readers() const { return nullptr; }
 };
 
 class Platform {
  public:
   /// `world` has put brokers and databases on the simulation.
-  Platform(sim::Simulation& on, const World& world);
+  Platform(sim::Simulation& on, const ServersWorld& world);
 
   /// Nodes that are added from now on also wait for that world.
   void wait_for(const World& world) { worlds_.push_back(&world); }
@@ -66,19 +67,20 @@ class Platform {
   /// Makes an offset count as the group's.
   void note_offset(const std::string& group, const std::string& partition, std::int64_t offset);
   /// Why the application on `nodes` never catches up as that group; `pending` is left empty.
-  std::optional<Hopeless> dead_end_of(const std::string& group,
-                                      const std::vector<std::string>& nodes,
-                                      const std::set<std::string>& gone) const;
+  std::optional<DeadEnd> dead_end_of(const std::string& group,
+                                     const std::vector<std::string>& nodes,
+                                     const std::set<std::string>& gone) const;
   bool has_open_transactions() const { return !view_->transactions().open().empty(); }
   /// Whether brokers, connectors and their loads have nothing left to do.
   bool is_at_rest() const;
   /// Where listeners and applications enter the ledger; null on a world that keeps none.
-  ledger::Readers* readers() const;
+  ledger::Readers* readers() const { return servers_.readers(); }
   bool has_had_faults() const { return !simulation.injector().struck().empty(); }
 
   sim::Simulation& simulation;
 
  private:
+  const ServersWorld& servers_;
   std::vector<const World*> worlds_;  // the servers' first
   std::shared_ptr<const ClusterView> view_;
   std::map<std::pair<std::string, std::string>, std::int64_t> handled_;  // by group and partition

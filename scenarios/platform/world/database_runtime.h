@@ -7,7 +7,7 @@
 
 namespace logquake::scenario {
 
-/// A second base of that system's Part.
+/// That system's Part implements it, and enters itself in SharedSetup::database_runtime.
 class DatabaseRuntime {
  public:
   virtual ~DatabaseRuntime() = default;

@@ -23,7 +23,7 @@ class DeadEnds : PlatformAtEnd {
         orphaned_(view.orphaned_by(gone)),
         unsettled_(view.unsettled_partitions(gone)) {}
 
-  std::vector<Hopeless> find() && {
+  std::vector<DeadEnd> find() && {
     of_orphans();
     of_readers();
     of_held_groups();
@@ -333,14 +333,16 @@ class DeadEnds : PlatformAtEnd {
   std::map<std::string, std::string> unsettled_;
   // Topics with a partition that takes no records for good, and why.
   std::map<std::string, Reason> closed_;
-  std::vector<Hopeless> found_;
+  std::vector<DeadEnd> found_;
 };
 
 }  // namespace
 
-std::vector<Hopeless> dead_ends(const PlatformAtEnd& platform) { return DeadEnds(platform).find(); }
+std::vector<DeadEnd> find_dead_ends(const PlatformAtEnd& platform) {
+  return DeadEnds(platform).find();
+}
 
-bool holds_up_applications(const Hopeless& dead_end) {
+bool holds_up_applications(const DeadEnd& dead_end) {
   if (dead_end.pending.empty() || dead_end.excuse == nullptr) return true;
   // These are settings of all brokers. An unscoped dead end is one of the whole platform.
   return dead_end.scopes.empty() || dead_end.excuse == &excuses::no_offsets_topic ||

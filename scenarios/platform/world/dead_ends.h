@@ -43,8 +43,8 @@ struct PlatformAtEnd {
 
 /// What of `platform.pending` never ends. A dead end without a pending line says that a partition
 /// takes or gives no more records: applications on the platform may wait for it.
-std::vector<Hopeless> dead_ends(const PlatformAtEnd& platform);
+std::vector<DeadEnd> find_dead_ends(const PlatformAtEnd& platform);
 /// Whether a dead end of the platform may keep services and Streams from their work, too.
-bool holds_up_applications(const Hopeless& dead_end);
+bool holds_up_applications(const DeadEnd& dead_end);
 
 }  // namespace logquake::scenario

@@ -152,25 +152,25 @@ void KafkaWorld::healed(const std::set<std::string>& gone) {
   if (!unready_) cluster_.add_final_reader(*this);
 }
 
-std::vector<Hopeless> KafkaWorld::hopeless() const {
+std::vector<DeadEnd> KafkaWorld::dead_ends() const {
   if (unready_) return {*unready_};
   if (auto storm = connect_.endless_rebalances(*this); !storm.empty()) return storm;
   if (auto late = connect_.delayed_rebalance(*this)) return std::move(*late);
-  auto all = dead_ends({.plan = plan_,
-                        .view = cluster_.view(),
-                        .logs = cluster_.permitted_losses()->logs(),
-                        .obstacles = connect_.obstacles(),
-                        .stuck_followers = cluster_.stuck_followers(),
-                        .inherited_shares = cluster_.inherited_assignments(),
-                        .rows = connect_.rows(),
-                        .producers = cluster_.producers(),
-                        .consumers = cluster_.consumers(),
-                        .consumer_nodes = consumer_nodes(plan_),
-                        .behind = cluster_.groups_behind(),
-                        .gone = cluster_.gone(),
-                        .captures = connect_.captures(),
-                        .pending = pending()});
-  std::ranges::move(stores_.dead_ends(connect_.pending()), std::inserter(all, all.begin()));
+  auto all = find_dead_ends({.plan = plan_,
+                             .view = cluster_.view(),
+                             .logs = cluster_.permitted_losses()->logs(),
+                             .obstacles = connect_.obstacles(),
+                             .stuck_followers = cluster_.stuck_followers(),
+                             .inherited_shares = cluster_.inherited_assignments(),
+                             .rows = connect_.rows(),
+                             .producers = cluster_.producers(),
+                             .consumers = cluster_.consumers(),
+                             .consumer_nodes = consumer_nodes(plan_),
+                             .behind = cluster_.groups_behind(),
+                             .gone = cluster_.gone(),
+                             .captures = connect_.captures(),
+                             .pending = pending()});
+  std::ranges::move(stores_.dead_ends_of(connect_.pending()), std::inserter(all, all.begin()));
   std::ranges::move(connect_.missing_workers(), std::back_inserter(all));
   std::ranges::move(connect_.stuck_on_postgres(), std::back_inserter(all));
   std::ranges::move(hanging_transactions(*cluster_.permitted_losses(), plan_, pending()),
@@ -371,6 +371,6 @@ bool KafkaWorld::has_unused_writer() const {
                              [](const auto& each) { return each->done_so_far == 0; });
 }
 
-ledger::Readers& KafkaWorld::readers() const { return ledger_->readers(); }
+ledger::Readers* KafkaWorld::readers() const { return &ledger_->readers(); }
 
 }  // namespace logquake::scenario

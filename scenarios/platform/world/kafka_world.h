@@ -28,12 +28,13 @@ class ClientStates;
 class StepDispatch;
 class WarmUp;
 
-class KafkaWorld : public CompositeWorld, public HasReaders, public SteppedWorld {
+class KafkaWorld : public ServersWorld, public SteppedWorld {
  public:
   KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan,
              const PlannedConnectors& connectors, const std::shared_ptr<const Pipeline>& pipeline,
              const std::vector<StoreWorldFactory>& stores);
 
+  SteppedWorld* steps() override { return this; }
   bool is_ready() const override;
   std::string preparing() const override { return operator_->task; }
   std::vector<Pending> warm_up() override;
@@ -42,7 +43,7 @@ class KafkaWorld : public CompositeWorld, public HasReaders, public SteppedWorld
     return cluster_.expendable(random);
   }
   void healed(const std::set<std::string>& gone) override;
-  std::vector<Hopeless> hopeless() const override;
+  std::vector<DeadEnd> dead_ends() const override;
   bool has_load() const override;
   std::vector<std::string> idle() const override;
   std::vector<Pending> pending() const override;
@@ -52,7 +53,7 @@ class KafkaWorld : public CompositeWorld, public HasReaders, public SteppedWorld
   std::vector<report::Timing> timings(const std::vector<report::Flow>& flows) const override;
   std::vector<Outage> outages(const std::vector<report::Timing>& timings) const override;
   std::vector<report::LinkStatus> links() const override;
-  ledger::Readers& readers() const override;
+  ledger::Readers* readers() const override;
   Sight sight() const override;
   std::shared_ptr<const StepResult> begin_step(const ClientCall& step) override;
   void set_working(bool is_working) override;
@@ -83,7 +84,7 @@ class KafkaWorld : public CompositeWorld, public HasReaders, public SteppedWorld
   std::shared_ptr<kafka::RequestFaults> request_faults_;
   std::shared_ptr<PlatformSight> status_ = std::make_shared<PlatformSight>();
   std::shared_ptr<OperatorProgress> operator_ = std::make_shared<OperatorProgress>();
-  std::optional<Hopeless> unready_;  // why no workload was started
+  std::optional<DeadEnd> unready_;  // why no workload was started
   std::shared_ptr<std::string> failed_sql_ = std::make_shared<std::string>();  // of run-sql
   std::shared_ptr<StepDispatch> steps_;  // null unless the run is stepped
   std::shared_ptr<WarmUp> warm_up_;      // null unless the run waits for a settled platform

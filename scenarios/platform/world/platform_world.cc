@@ -28,7 +28,7 @@ bool waits_behind(const std::string& partition, const Pending& waiting) {
          ((is_streams || waiting.clause == "S-INV-52") && topic == kafka::offsets_topic);
 }
 
-std::unique_ptr<World> servers_world(sim::Simulation& simulation, const SharedSetup& setup) {
+std::unique_ptr<ServersWorld> servers_world(sim::Simulation& simulation, const SharedSetup& setup) {
   if (const auto* runtime = server_runtime_of(setup)) return runtime->build_servers(simulation);
   const auto& connectors = connectors_in(setup);
   return std::make_unique<KafkaWorld>(
@@ -37,18 +37,12 @@ std::unique_ptr<World> servers_world(sim::Simulation& simulation, const SharedSe
       setup.store_worlds);
 }
 
-std::unique_ptr<World> real_databases_world(sim::Simulation& simulation, const SharedSetup& setup) {
-  for (const auto& part : setup.parts) {
-    if (const auto* runtime = dynamic_cast<const DatabaseRuntime*>(part.get()))
-      return runtime->build_databases(simulation);
-  }
-  return nullptr;
-}
-
-class PlatformWorld : public CompositeWorld, public SteppedWorld {
+class PlatformWorld : public CompositeWorld {
  public:
   PlatformWorld(sim::Simulation& simulation, const SharedSetup& setup)
-      : databases_(real_databases_world(simulation, setup)),
+      : databases_(setup.database_runtime == nullptr
+                       ? nullptr
+                       : setup.database_runtime->build_databases(simulation)),
         kafka_(servers_world(simulation, setup)),
         for_programs_(simulation, *kafka_),
         for_applications_(simulation, *kafka_) {
@@ -76,10 +70,10 @@ class PlatformWorld : public CompositeWorld, public SteppedWorld {
   }
 
   // What stands on a platform that can never go on cannot either.
-  std::vector<Hopeless> hopeless() const override {
-    if (has_failed_program()) return programs_->hopeless();
-    auto all = CompositeWorld::hopeless();
-    const auto below = kafka_->hopeless();
+  std::vector<DeadEnd> dead_ends() const override {
+    if (has_failed_program()) return programs_->dead_ends();
+    auto all = CompositeWorld::dead_ends();
+    const auto below = kafka_->dead_ends();
     const auto cause = std::ranges::find_if(below, holds_up_applications);
     for (std::size_t at = 0; cause != below.end() && at < own_.size(); ++at) {
       for (const auto& waiting : own_[at]->pending()) {
@@ -103,19 +97,7 @@ class PlatformWorld : public CompositeWorld, public SteppedWorld {
 
   Sight sight() const override { return kafka_->sight(); }
 
-  std::shared_ptr<const StepResult> begin_step(const ClientCall& step) override {
-    return dynamic_cast<SteppedWorld&>(*kafka_).begin_step(step);
-  }
-  bool has_recovered() const override {
-    return dynamic_cast<const SteppedWorld&>(*kafka_).has_recovered();
-  }
-  bool has_unused_writer() const override {
-    const auto* stepped = dynamic_cast<const SteppedWorld*>(kafka_.get());
-    return stepped != nullptr && stepped->has_unused_writer();
-  }
-  void set_working(bool is_working) override {
-    dynamic_cast<SteppedWorld&>(*kafka_).set_working(is_working);
-  }
+  SteppedWorld* steps() override { return kafka_->steps(); }
 
  private:
   void build(const SharedSetup& setup, Part::Stage stage, Platform& platform) {
@@ -125,10 +107,12 @@ class PlatformWorld : public CompositeWorld, public SteppedWorld {
     }
   }
 
-  bool has_failed_program() const { return programs_ != nullptr && !programs_->hopeless().empty(); }
+  bool has_failed_program() const {
+    return programs_ != nullptr && !programs_->dead_ends().empty();
+  }
 
   std::unique_ptr<World> databases_;  // null where they are models
-  std::unique_ptr<World> kafka_;
+  std::unique_ptr<ServersWorld> kafka_;
   Platform for_programs_;
   Platform for_applications_;
   World* programs_ = nullptr;

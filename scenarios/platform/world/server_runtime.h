@@ -5,10 +5,11 @@
 #include <string>
 
 #include "scenarios/common/system.h"
+#include "scenarios/kafka/world/platform.h"
 
 namespace logquake::scenario {
 
-/// A second base of that system's Part.
+/// That system's Part implements it, and enters itself in SharedSetup::server_runtime.
 class ServerRuntime {
  public:
   virtual ~ServerRuntime() = default;
@@ -17,12 +18,12 @@ class ServerRuntime {
   /// Whether the checker works without the models' inner state. The run lists those that do not.
   virtual bool admit_checker(const std::string& name) = 0;
   /// Takes the place of KafkaWorld.
-  virtual std::unique_ptr<World> build_servers(sim::Simulation& simulation) const = 0;
+  virtual std::unique_ptr<ServersWorld> build_servers(sim::Simulation& simulation) const = 0;
 };
 
 /// Null where the scenario runs only models.
 inline ServerRuntime* server_runtime_of(const SharedSetup& setup) {
-  auto* runtime = dynamic_cast<ServerRuntime*>(setup.parts.back().get());
+  auto* runtime = setup.server_runtime;
   return runtime != nullptr && runtime->is_active() ? runtime : nullptr;
 }
 

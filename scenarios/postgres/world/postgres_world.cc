@@ -201,13 +201,13 @@ std::vector<Pending> PostgresWorld::pending() const {
   return all;
 }
 
-std::vector<Hopeless> PostgresWorld::dead_ends(const std::vector<Pending>& dependent) const {
-  std::vector<Hopeless> all;
+std::vector<DeadEnd> PostgresWorld::dead_ends_of(const std::vector<Pending>& dependent) const {
+  std::vector<DeadEnd> all;
   for (const auto& group : groups_) {
     for (const auto& work : pending_of_servers(*group)) {
       const auto grant = why_never(work, *group);
       if (!grant) continue;
-      Hopeless cause{work.line, std::string(grant.excuse->clause), grant.why, false, grant.excuse};
+      DeadEnd cause{work.line, std::string(grant.excuse->clause), grant.why, false, grant.excuse};
       all.push_back(cause.about(work));
       if (work.subject != group->primary()) continue;
       cause.why = format("{}: {}", work.line, grant.why);

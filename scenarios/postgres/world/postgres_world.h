@@ -29,7 +29,7 @@ class PostgresWorld : public StoreWorld {
   void start_load() override { *is_warming_up_ = false; }
   bool load_done() const override { return true; }
   std::vector<Pending> pending() const override;
-  std::vector<Hopeless> dead_ends(const std::vector<Pending>& dependent) const override;
+  std::vector<DeadEnd> dead_ends_of(const std::vector<Pending>& dependent) const override;
 
  private:
   void add_roles();

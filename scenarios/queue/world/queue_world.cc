@@ -98,8 +98,8 @@ class QueueWorld : public World {
     return platform_.simulation.now() - view_->last_change > quiet && pending().empty();
   }
 
-  std::vector<Hopeless> hopeless() const override {
-    std::vector<Hopeless> all;
+  std::vector<DeadEnd> dead_ends() const override {
+    std::vector<DeadEnd> all;
     for (const auto& load : plan_.receivers) {
       if (load.rejects == Ratio{1, 1}) {
         all.push_back(dead_end({line_of(load.queue), {}}, excuses::endless_requeue,

@@ -38,7 +38,7 @@ constexpr Duration connector_recovery = 20s;
 // minute, and Debezium notices a dead connection after one.
 constexpr Duration connector_silence = 90s;
 
-class RealWorld : public CompositeWorld {
+class RealWorld : public ServersWorld {
  public:
   RealWorld(sim::Simulation& simulation, RealPlan real, const SharedSetup& setup,
             const std::vector<ProgramPlan>& programs, const std::set<std::string>& skipped_checkers)
@@ -149,11 +149,11 @@ class RealWorld : public CompositeWorld {
   }
 
   // What is proven to be broken is a violation of `servers-recover`, or a dead link.
-  std::vector<Hopeless> hopeless() const override {
-    std::vector<Hopeless> all;
+  std::vector<DeadEnd> dead_ends() const override {
+    std::vector<DeadEnd> all;
     for (const auto& each : pending()) {
       const auto why = failure().empty() ? recovery_.why_unproven(each) : failure();
-      all.push_back(Hopeless{.why = why, .is_only_late = true}.about(each));
+      all.push_back(DeadEnd{.why = why, .is_only_late = true}.about(each));
     }
     return all;
   }
@@ -451,10 +451,10 @@ class RealWorld : public CompositeWorld {
 
 }  // namespace
 
-std::unique_ptr<World> real_world(sim::Simulation& simulation, const RealPlan& real,
-                                  const SharedSetup& setup,
-                                  const std::vector<ProgramPlan>& programs,
-                                  const std::set<std::string>& skipped_checkers) {
+std::unique_ptr<ServersWorld> real_world(sim::Simulation& simulation, const RealPlan& real,
+                                         const SharedSetup& setup,
+                                         const std::vector<ProgramPlan>& programs,
+                                         const std::set<std::string>& skipped_checkers) {
   return std::make_unique<RealWorld>(simulation, real, setup, programs, skipped_checkers);
 }
 

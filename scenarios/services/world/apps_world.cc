@@ -223,8 +223,8 @@ class AppsWorld : public World {
 
   bool is_settled() const override { return *is_at_rest_ && pending().empty(); }
 
-  std::vector<Hopeless> hopeless() const override {
-    std::vector<Hopeless> all;
+  std::vector<DeadEnd> dead_ends() const override {
+    std::vector<DeadEnd> all;
     for (const auto& service : plan_.services) {
       for (const auto& listener : service.listeners) {
         const auto end = platform_.dead_end_of(listener.group, service.nodes(), gone_);

@@ -97,8 +97,8 @@ class StreamsWorld : public World {
     return all.empty();
   }
 
-  std::vector<Hopeless> hopeless() const override {
-    std::vector<Hopeless> all;
+  std::vector<DeadEnd> dead_ends() const override {
+    std::vector<DeadEnd> all;
     for (const auto& application : plan_.applications) {
       const auto failure = instances_->failures.find(application.id());
       const bool fails = failure != instances_->failures.end();

@@ -75,7 +75,7 @@ class ProgramsWorld : public World {
 
   std::vector<Pending> pending() const override {
     if (!context_->failure.empty())
-      return {{.line = hopeless().front().pending, .kind = Pending::program_failure}};
+      return {{.line = dead_ends().front().pending, .kind = Pending::program_failure}};
     if (context_->has_obstacles())
       return {{.line = "a program has met an obstacle", .kind = Pending::program_failure}};
     std::vector<Pending> all;
@@ -88,7 +88,7 @@ class ProgramsWorld : public World {
     return all;
   }
 
-  std::vector<Hopeless> hopeless() const override {
+  std::vector<DeadEnd> dead_ends() const override {
     if (context_->failure.empty()) return {};
     return {{.pending = "a program cannot run", .why = context_->failure, .is_only_late = true}};
   }

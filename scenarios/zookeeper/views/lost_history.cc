@@ -34,7 +34,7 @@ class UntilHistoryIsLost : public SelectiveChecker {
 
  private:
   std::unique_ptr<Checker> checker_;
-  bool reads_everything_ = dynamic_cast<SelectiveChecker*>(checker_.get()) == nullptr;
+  bool reads_everything_ = checker_->selection() == Selection::all_events;
   bool judges_the_loss_;
   sim::SharedView<LostHistory> history_;
   bool is_lost_ = false;

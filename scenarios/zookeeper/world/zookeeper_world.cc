@@ -178,12 +178,12 @@ std::vector<Pending> ZookeeperWorld::pending() const {
   return pending;
 }
 
-std::vector<Hopeless> ZookeeperWorld::hopeless() const {
+std::vector<DeadEnd> ZookeeperWorld::dead_ends() const {
   std::set<std::string> left;
   for (const auto& member : plan_.ensemble.members) {
     if (!gone_.contains(member.node)) left.insert(member.node);
   }
-  std::vector<Hopeless> hopeless;
+  std::vector<DeadEnd> hopeless;
   if (!plan_.ensemble.is_quorum(left)) {
     for (const auto& each : pending())
       hopeless.push_back(

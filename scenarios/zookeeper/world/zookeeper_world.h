@@ -24,7 +24,7 @@ class ZookeeperWorld : public World {
   std::set<std::string> expendable(sim::Random& random) const override;
   void healed(const std::set<std::string>& gone) override;
   std::vector<Pending> pending() const override;
-  std::vector<Hopeless> hopeless() const override;
+  std::vector<DeadEnd> dead_ends() const override;
   std::vector<std::string> idle() const override;
   bool has_load() const override { return !plan_.workloads.empty(); }
   std::map<std::string, std::int64_t> counts() const override;
