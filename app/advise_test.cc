@@ -16,9 +16,9 @@
 #include "commands/advise/new_writes.h"
 #include "commands/cli/command_line_testing.h"
 #include "harness/hunt/campaign.h"
-#include "scenarios/platform/kafka_kit.h"
 #include "scenarios/database/excuses.h"
 #include "scenarios/kafka/excuses.h"
+#include "scenarios/platform/kafka_kit.h"
 
 namespace logquake::scenario::advise_test {
 namespace {
@@ -71,7 +71,11 @@ class Advise : public testing::CommandLineTest {
     const auto read = load_scenario("logquake.toml", catalog_, {.sets = sets}, problems);
     EXPECT_TRUE(read) << problems.to_text();
     return read.value()
-        .kit->remedies(read->document, {.kind = "loss", .stage = "produce", .cause = std::string(cause.text), .entry = std::string(cause.name)})
+        .kit
+        ->remedies(read->document, {.kind = report::HarmKind::loss,
+                                    .stage = report::PipelineStage::produce,
+                                    .cause = std::string(cause.text),
+                                    .entry = std::string(cause.name)})
         .at(0)
         .changes.at(0);
   }
@@ -104,9 +108,10 @@ TEST_F(Advise, RejectsAChangeAfterWhichNewWritesDoNotArrive) {
   const auto read =
       load_scenario(LOGQUAKE_SOURCE_DIR + "/benchmarks/sound/mariadb.toml", catalog_, {}, problems);
   ASSERT_TRUE(read) << problems.to_text();
-  Experiments experiments(*read, 1, [](auto, const auto&) { return true; });
+  advice::Experiments experiments(*read, 1, [](auto, const auto&) { return true; });
+  experiments.limit_runs(10);
   const auto keeps_working = [&](const std::string& set) {
-    return keeps_new_writes_arriving(experiments, *read, {{set}});
+    return advice::keeps_new_writes_arriving(experiments, *read, {{set}});
   };
 
   EXPECT_TRUE(keeps_working("connector.0.json/heartbeat.interval.ms=5000"));
@@ -152,16 +157,17 @@ fault = [{ at = "15s", process_crash.node = "consumer-1" }, { at = "90s", restar
 
 TEST(AdviceText, KeepsANoteAboutCodeAndDropsWhatWasTriedWhateverTheirWords) {
   advice::Advice advice;
-  advice.fixes.push_back({.symptom = {"loss", "copy", "a cause", "a -> b", "why"},
-                          .notes = {"first", "second"},
-                          .code_changes = {"second"}});
+  advice.fixes.push_back(
+      {.symptom = {report::HarmKind::loss, report::PipelineStage::copy, "a cause", "a -> b", "why"},
+       .notes = {"first", "second"},
+       .code_changes = {"second"}});
   advice.remaining.push_back(
       {.symptom = advice.fixes[0].symptom, .notes = {"third", "fourth"}, .rejections = {"third"}});
 
   std::vector<advice::Shown> shown;
   for (const auto& entry : advice::entries_of(advice)) {
     for (const auto& row : entry.rows) {
-      if (row.label == "Note") shown.push_back(row.shown);
+      if (row.label == advice::Label::note) shown.push_back(row.shown);
     }
   }
 
@@ -171,7 +177,9 @@ TEST(AdviceText, KeepsANoteAboutCodeAndDropsWhatWasTriedWhateverTheirWords) {
 
 TEST(AdviceText, FitsOneScreenWithAnyNumberOfFindings) {
   advice::Advice many;
-  many.remaining.assign(30, {{"loss", "copy", "a cause", "a -> b", std::string(900, 'x')}, 1});
+  many.remaining.assign(30, {{report::HarmKind::loss, report::PipelineStage::copy, "a cause",
+                              "a -> b", std::string(900, 'x')},
+                             1});
   const auto text = advice::brief_text_of(many, 80, 35);
   EXPECT_LE(std::ranges::count(text, '\n'), 35);
   EXPECT_NE(text.find("Not fixed: data loss (a cause)"), std::string::npos);
@@ -289,7 +297,7 @@ TEST_F(Advise, SearchesOnFewSeedsWhileTheAnswerIsClear) {
 }
 
 TEST(AdviceEvidence, ObjectsToAFixThatStopsTheDataOrDoesWorseHarm) {
-  const Symptom twice{"duplicates", "copy", "retries"};
+  const Symptom twice{report::HarmKind::duplicates, report::PipelineStage::copy, "retries"};
   const auto objection = [&twice](std::vector<Symptom> symptoms, std::int64_t arrived) {
     const advice::Observation before{.symptoms = {twice}, .arrived = {{"a -> b", 10}}};
     const advice::Observation after{.symptoms = std::move(symptoms),
@@ -298,11 +306,12 @@ TEST(AdviceEvidence, ObjectsToAFixThatStopsTheDataOrDoesWorseHarm) {
   };
 
   EXPECT_EQ(objection({}, 10), "");
-  EXPECT_EQ(objection({{"outage"}}, 10), "");
+  EXPECT_EQ(objection({{report::HarmKind::outage}}, 10), "");
   EXPECT_EQ(objection({}, 1), "it stops the data: a -> b delivers 10 % of what it did");
   EXPECT_EQ(objection({twice}, 10), "it still happens in 5 of 5 runs, was 5");
-  EXPECT_EQ(objection({{"loss"}}, 10), "it causes data loss: 5 of 5 runs, was 0");
-  EXPECT_EQ(objection({{"unjudged"}}, 10), "it causes runs without a verdict: 5 of 5 runs, was 0");
+  EXPECT_EQ(objection({{report::HarmKind::loss}}, 10), "it causes data loss: 5 of 5 runs, was 0");
+  EXPECT_EQ(objection({{report::HarmKind::unjudged}}, 10),
+            "it causes runs without a verdict: 5 of 5 runs, was 0");
 }
 
 TEST_F(Advise, ChoosesRemediesByTheCatalogueEntryAndNotByItsWording) {
@@ -312,8 +321,8 @@ workload = [{ type = "produce", topic = "orders" }])");
   Problems problems("shop.toml");
   const auto scenario = load_scenario("shop.toml", catalog_, {}, problems);
   const auto remedies = [&scenario](const char* cause, const char* entry) {
-    const Symptom symptom{.kind = "loss",
-                          .stage = "produce",
+    const Symptom symptom{.kind = report::HarmKind::loss,
+                          .stage = report::PipelineStage::produce,
                           .cause = cause,
                           .scopes = {"topic=orders"},
                           .entry = entry};

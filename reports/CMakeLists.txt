@@ -10,6 +10,7 @@ add_library(logquake_reports
   deviation_text.cc
   question.cc
   harm.cc
+  harm_kind.cc
   story/aftermath.cc
   text/brief_report.cc
   text/result_heading.cc

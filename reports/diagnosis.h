@@ -5,15 +5,15 @@
 #include <string>
 #include <vector>
 
+#include "reports/harm_kind.h"
 #include "sim/base/fields.h"
 
 namespace logquake::report {
 
 struct Diagnosis {
-  std::string harm;  // "outage"
+  HarmKind harm = HarmKind::none;
   std::string where{};
-  /// "traced": the run's events show the cause. "tested": experiments do. Otherwise "unknown".
-  std::string evidence{};
+  CauseEvidence evidence{};
   std::string cause{};
 
   // The results of experiments.

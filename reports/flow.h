@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "reports/harm.h"
+#include "reports/harm_kind.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::report {
@@ -36,10 +37,10 @@ struct FlowCause {
 
 /// Each item that went in is in exactly one of the six columns.
 struct Flow {
-  std::string kind;  // "produce", "consume", "commit", "copy", "replicate", "stream", "queue" ...
-  std::string from;  // "topic orders"
-  std::string to;    // "group billing"
-  std::string unit;  // singular: "acknowledged record", "row", "confirmed message"
+  PipelineStage kind = PipelineStage::none;
+  std::string from;                   // "topic orders"
+  std::string to;                     // "group billing"
+  std::string unit;                   // singular: "acknowledged record", "row", "confirmed message"
   std::vector<std::string> scopes{};  // see topic_scope()
 
   std::int64_t total = 0;      // counted at the source, not as the sum of the columns

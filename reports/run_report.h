@@ -197,7 +197,7 @@ struct RunReport {
   /// Null unless the effects of a service's inputs were compared. Not stored.
   std::shared_ptr<const Deviations> deviations{};
   /// What to do, in a sentence, by HarmExplanation::harm.
-  std::map<std::string, std::string> actions{};
+  std::map<HarmKind, std::string> actions{};
   /// Each change. Only of recorded runs; not stored.
   std::optional<std::vector<BlockedLinks>> blocked_links{};
   bool attacks_first_start =

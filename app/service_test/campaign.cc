@@ -193,7 +193,7 @@ class InputCampaign {
       if (outcome.finding == 0) remark_failed_tasks(runs[at].observation, attacks.sentence(fault));
       outcome.fault = fault_names.at(static_cast<std::size_t>(fault.kind));
       if (outcome.state.empty() && runs[at].has_missed) {
-        outcome.outcome = "missed";
+        outcome.outcome = AttackResult::missed;
         result_.not_checked.push_back("this fault hit no request: " + attacks.sentence(fault));
       }
       tested_.steps[fault.step].faults.push_back(std::move(outcome));

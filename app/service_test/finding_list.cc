@@ -109,8 +109,7 @@ std::int64_t FindingList::add(Entry failure, const std::string& state, const Att
     }
     return number;
   }
-  TestFinding finding{.harm = "violated",
-                      .checker = failure.checker,
+  TestFinding finding{.checker = failure.checker,
                       .input = attempt.trial.plan.inputs.back().title(),
                       .step = attempt.step,
                       .fault = attempt.fault,
@@ -119,7 +118,7 @@ std::int64_t FindingList::add(Entry failure, const std::string& state, const Att
                       .interleaving = attempt.interleaving};
   if (failure.checker.empty()) {
     finding.kind = deviation.kind;
-    finding.harm = name_of(deviation.kind);
+    finding.harm = result_of(deviation.kind);
     finding.checker = report::effects_checker;
     if (!deviation.differences.empty()) {
       failure.places = {deviation.differences.front().place};
@@ -138,11 +137,10 @@ std::int64_t FindingList::add(Entry failure, const std::string& state, const Att
 }
 
 FaultOutcome FindingList::record(const TrialResult& run, const Attempt& attempt) {
-  FaultOutcome outcome{attempt.fault, "ok"};
+  FaultOutcome outcome{attempt.fault};
   bool has_outcome = false;
-  const auto note = [&](std::string_view name, const std::string& state, std::int64_t finding) {
-    if (!std::exchange(has_outcome, true))
-      outcome = {attempt.fault, std::string(name), state, finding};
+  const auto note = [&](AttackResult result, const std::string& state, std::int64_t finding) {
+    if (!std::exchange(has_outcome, true)) outcome = {attempt.fault, result, state, finding};
   };
   const Deviation* last = nullptr;
   for (const auto& each : run.deviations) {
@@ -151,22 +149,22 @@ FaultOutcome FindingList::record(const TrialResult& run, const Attempt& attempt)
       continue;
     last = &each;
     const auto state = report::state_text(each);
-    note(name_of(each.kind), state, add(entry_of(each, attempt), state, attempt));
+    note(result_of(each.kind), state, add(entry_of(each, attempt), state, attempt));
   }
   if (!run.checker.empty()) {
     auto entry = entry_of({}, attempt);
     entry.checker = run.checker;
-    note("violated", run.violation, add(std::move(entry), run.violation, attempt));
+    note(AttackResult::violated, run.violation, add(std::move(entry), run.violation, attempt));
   }
   if (!has_outcome && !run.doubt.empty()) {
     if (doubted_.insert(run.doubt).second)
       result_.doubts.push_back(run.is_interrupted ? run.doubt
                                                   : format("{}: {}", attempt.fault, run.doubt));
-    note(name_of(Deviation::Kind::undecided), run.doubt, 0);
+    note(result_of(Deviation::Kind::undecided), run.doubt, 0);
   }
   for (const auto& each : run.deviations) {
     if (each.kind <= Deviation::Kind::undecided) continue;
-    note(name_of(each.kind), report::state_text(each), 0);
+    note(result_of(each.kind), report::state_text(each), 0);
     if (contains(remarked_, signature_of(each))) continue;
     remarked_.push_back(signature_of(each));
     add_once(result_.remarks,

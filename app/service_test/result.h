@@ -7,6 +7,7 @@
 
 #include "reports/campaign_summary.h"
 #include "reports/deviation.h"
+#include "sim/base/enum_names.h"
 #include "sim/base/fields.h"
 
 namespace logquake::scenario::service_test {
@@ -27,8 +28,32 @@ struct RaceStep {
   LOGQUAKE_FIELDS(is_second, node, title);
 };
 
+/// How a run with one fault has ended. The first values are those of report::Deviation::Kind.
+enum class AttackResult : std::uint8_t {
+  lost,
+  half_done,
+  duplicated,
+  stuck,
+  new_outcome,
+  race,
+  unknown,
+  other_outcome,
+  repeated,
+  violated,
+  ok,
+  missed
+};
+LOGQUAKE_ENUM_NAMES(AttackResult, missed, "lost", "half done", "duplicated", "stuck", "new outcome",
+                    "race", "unknown", "other outcome", "repeated", "violated", "ok", "missed");
+
+constexpr AttackResult result_of(report::Deviation::Kind kind) {
+  return static_cast<AttackResult>(kind);
+}
+static_assert(result_of(report::Deviation::Kind::undecided) == AttackResult::unknown &&
+              result_of(report::Deviation::Kind::repeated) == AttackResult::repeated);
+
 struct TestFinding {
-  std::string harm{};  // the name of a deviation's kind, or "violated"
+  AttackResult harm = AttackResult::violated;
   std::string checker{};
   std::string input{};
   std::string place{};
@@ -53,7 +78,7 @@ struct TestFinding {
 
 struct FaultOutcome {
   std::string fault{};
-  std::string outcome{};  // a harm, "ok", "repeated", "other outcome", "unknown" or "missed"
+  AttackResult outcome = AttackResult::ok;
   std::string state{};
   std::int64_t finding = 0;  // from 1
   LOGQUAKE_FIELDS(fault, outcome, state, finding);

@@ -37,9 +37,10 @@ a.outcome { background:var(--tone); color:var(--paper); }
 std::string outcome_html(const FaultOutcome& run) {
   if (run.finding > 0)
     return format(R"(<a class="outcome tone-bad" href="#finding-{}" title="{}">{}</a>)",
-                  run.finding, html_escaped(run.state), run.outcome);
+                  run.finding, html_escaped(run.state), name_of(run.outcome));
   return format(R"(<span class="outcome tone-{}" title="{}">{}</span>)",
-                run.outcome == "ok" ? "good" : "warn", html_escaped(run.state), run.outcome);
+                run.outcome == AttackResult::ok ? "good" : "warn", html_escaped(run.state),
+                name_of(run.outcome));
 }
 
 std::string list_html(std::string_view title, const std::vector<std::string>& lines) {

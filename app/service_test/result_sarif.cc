@@ -34,7 +34,8 @@ std::string sarif_of(const TestResult& result) {
   auto results = OrderedJson::array();
   std::vector<std::string> ids;
   for (const auto& each : result.findings) {
-    const auto name = each.checker == report::effects_checker ? each.harm : each.checker;
+    const auto name =
+        each.checker == report::effects_checker ? std::string(name_of(each.harm)) : each.checker;
     const auto id = config::replaced(name, " ", "-");
     if (!contains(ids, id)) {
       ids.push_back(id);

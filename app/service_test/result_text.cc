@@ -113,7 +113,7 @@ std::string text_with(const TestResult& result, std::size_t columns, std::size_t
 
 std::string title_of(const TestFinding& finding) {
   return finding.checker == report::effects_checker
-             ? format("{} {}", finding.input, upper_case(finding.harm))
+             ? format("{} {}", finding.input, upper_case(name_of(finding.harm)))
              : format("{} VIOLATES {}", finding.input, finding.checker);
 }
 
@@ -133,7 +133,9 @@ report::CampaignSummary summary_of(const TestResult& result) {
       .name = result.scenario, .file = result.scenario, .cases = {"verdict"}};
   const auto count = [&own](const FaultOutcome& run) {
     ++own.runs;
-    ++(run.finding > 0 ? own.violated : run.outcome == "unknown" ? own.unknown : own.passed);
+    ++(run.finding > 0                        ? own.violated
+       : run.outcome == AttackResult::unknown ? own.unknown
+                                              : own.passed);
   };
   for (const auto& input : result.inputs) {
     if (!contains(own.cases, input.title)) own.cases.push_back(input.title);
@@ -141,9 +143,10 @@ report::CampaignSummary summary_of(const TestResult& result) {
     std::ranges::for_each(input.other_runs, count);
   }
   for (const auto& each : result.findings) {
-    const auto message =
-        format("{}: {}: {}", each.checker == report::effects_checker ? each.harm : each.checker,
-               each.fault, each.state);
+    const auto message = format(
+        "{}: {}: {}",
+        each.checker == report::effects_checker ? std::string(name_of(each.harm)) : each.checker,
+        each.fault, each.state);
     auto story = each.source.file.empty() ? "" : format("at: {}\n", location_of(each));
     if (!each.cure.empty()) story += format("fix: {}\n", each.cure);
     if (!each.accept.empty()) story += format("if it is intended: {}\n", each.accept);

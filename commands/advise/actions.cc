@@ -24,7 +24,7 @@ std::string remedy_for(const Scenario& scenario, const Symptom& symptom) {
 }
 
 std::string action_for(const Scenario& scenario, const report::MainHarm& harm) {
-  if (harm.kind == report::violation_kind)
+  if (harm.kind == report::HarmKind::violation)
     return "`logquake shrink` with this run's folder finds the few faults that it needs.";
   // A dead link's failed task, its stall and its backlog each have their own entry.
   std::vector<Symptom> symptoms;

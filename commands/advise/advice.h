@@ -19,7 +19,7 @@ namespace logquake::scenario::advice {
 
 /// In how many runs something happened.
 struct Frequency {
-  std::string kind;  // see Symptom::kind
+  report::HarmKind kind{};
   std::int64_t before = 0;
   std::int64_t after = 0;               // the same seeds, changed
   std::optional<std::int64_t> fresh{};  // seeds that the search never saw, with all changes
@@ -41,8 +41,8 @@ struct Example {
   std::vector<std::string> faults;
   report::FaultSummary needs{};
   std::vector<std::string> workloads{};  // without which the harm goes
-  std::string evidence{};                // see report::Diagnosis
-  bool shrunk = true;                    // false: it has all faults of its seed
+  report::CauseEvidence evidence{};
+  bool shrunk = true;  // false: it has all faults of its seed
 
   LOGQUAKE_FIELDS(seed, file, faults, needs, workloads, evidence, shrunk);
 };
@@ -86,13 +86,16 @@ struct Remainder {
   LOGQUAKE_FIELDS(symptom, runs, notes, reproduce, example, postponed);
 };
 
+enum class FixResult : std::uint8_t { not_run, holds, fails, unconfirmable };
+LOGQUAKE_ENUM_NAMES(FixResult, unconfirmable, "", "holds", "fails", "cannot be confirmed");
+
 /// What the real code did with an example: see `advise --confirm`.
 struct RealResult {
   std::string example;  // its file
-  std::string result;   // "confirmed", "not reproduced" or "cannot be confirmed"
+  report::RealVerdict result{};
   std::string text;
   std::vector<std::string> modelled{};
-  std::string fix{};  // "holds", "fails" or "cannot be confirmed"; empty if it was not run
+  FixResult fix{};
   std::string fix_text{};
   LOGQUAKE_FIELDS(example, result, text, modelled, fix, fix_text);
 };
@@ -101,13 +104,26 @@ struct RealResult {
 struct Survival {
   std::string component;  // "broker"
   std::string fault;      // one of matrix_faults
-  std::string outcome{};  // "ok", "dead link", or a Symptom::kind
+  report::HarmKind outcome = report::HarmKind::none;
   std::string why{};
   std::string file{};  // the scenario of that run
   std::uint64_t seed = 0;
-  std::string after{};  // the outcome with all changes; empty without any
+  std::optional<report::HarmKind> after{};  // the outcome with all changes, if there are any
 
-  LOGQUAKE_FIELDS(component, fault, outcome, why, file, seed, after);
+  bool is_harmless() const {
+    return outcome == report::HarmKind::none && after.value_or(outcome) == outcome;
+  }
+
+  template <class Io>
+  void io(Io& field) {
+    field("component", component);
+    field("fault", fault);
+    field("outcome", outcome);
+    field("why", why);
+    field("file", file);
+    field("seed", seed);
+    field("after", std::string(after ? name_of(*after) : ""));
+  }
 };
 inline constexpr std::array matrix_faults{"restart", "crash", "power loss", "partition",
                                           "rolling restart"};

@@ -27,11 +27,11 @@ std::string entry_text(const Entry& entry, std::size_t columns, int detail) {
   auto text = (detail > 2 ? "\n" : "") + paragraph_of(entry.title, columns, 3, 2);
   for (const auto& [label, row, shown] : entry.rows) {
     if (static_cast<int>(shown) <= detail)
-      text += format("   {:<9}{}", label,
+      text += format("   {:<9}{}", name_of(label),
                      paragraph_of(row, columns, 12,
-                                  detail > 2 || label == "Set" ? 3
-                                  : label == "Price"           ? 1
-                                                               : 2));
+                                  detail > 2 || label == Label::set ? 3
+                                  : label == Label::price           ? 1
+                                                                    : 2));
   }
   return text;
 }
@@ -53,9 +53,9 @@ std::vector<std::pair<std::string, std::vector<const Survival*>>> matrix_rows(
 
 std::string cell_text(const Survival* cell) {
   if (cell == nullptr) return "-";
-  return cell->after.empty() || cell->after == cell->outcome
-             ? cell->outcome
-             : format("{} > {}", cell->outcome, cell->after);
+  return !cell->after || cell->after == cell->outcome
+             ? std::string(name_of(cell->outcome))
+             : format("{} > {}", name_of(cell->outcome), name_of(*cell->after));
 }
 
 std::string matrix_title(const Advice& advice) {
@@ -68,9 +68,7 @@ std::string matrix_text(const Advice& advice, bool hides_survivors) {
   table.front().insert(table.front().end(), matrix_faults.begin(), matrix_faults.end());
   std::vector<std::string> survivors;
   for (const auto& [component, cells] : matrix_rows(advice)) {
-    const auto is_ok = [](const Survival* cell) {
-      return cell == nullptr || cell_text(cell) == "ok";
-    };
+    const auto is_ok = [](const Survival* cell) { return cell == nullptr || cell->is_harmless(); };
     if (hides_survivors && std::ranges::all_of(cells, is_ok)) {
       survivors.push_back(component);
       continue;

@@ -11,17 +11,37 @@ namespace logquake::scenario::advice {
 /// When the brief text shows a row. It has less room for an entry, the more entries there are.
 enum class Shown : std::uint8_t { always = 1, mostly, with_room, never };
 
+enum class Label : std::uint8_t {
+  set,
+  price,
+  needs,
+  real,
+  models,
+  seen,
+  example,
+  fixes,
+  reduces,
+  also,
+  holds,
+  limit,
+  note,
+  stopgap,
+  run
+};
+LOGQUAKE_ENUM_NAMES(Label, run, "Set", "Price", "Needs", "Real", "Models", "Seen", "Example",
+                    "Fixes", "Reduces", "Also", "Holds", "Limit", "Note", "Stopgap", "Run");
+
 struct Entry {
   struct Row {
-    std::string label;
+    Label label;
     std::string text;
     Shown shown = Shown::always;
   };
   std::string title;
   std::vector<Row> rows{};
 
-  void add(std::string label, std::string text, Shown shown = Shown::always) {
-    rows.push_back({std::move(label), std::move(text), shown});
+  void add(Label label, std::string text, Shown shown = Shown::always) {
+    rows.push_back({label, std::move(text), shown});
   }
 };
 

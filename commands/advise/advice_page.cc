@@ -42,9 +42,9 @@ std::string matrix_html(const Advice& advice) {
               ? "<td>-</td>"
               : format(
                     R"(<td class="tone-{0}" title="{1}"><b>{2}</b><br><a href="{3}">{3}</a></td>)",
-                    cell_text(cell) == "ok" ? "good"
-                    : cell->after == "ok"   ? "warn"
-                                            : "bad",
+                    cell->is_harmless()                     ? "good"
+                    : cell->after == report::HarmKind::none ? "warn"
+                                                            : "bad",
                     html_escaped(cell->why), html_escaped(cell_text(cell)), cell->file);
     }
   }
@@ -78,7 +78,7 @@ std::string html_of(const Advice& advice) {
   for (const auto& entry : entries) {
     page += format(R"(<div class="card"><h3>{}</h3><dl class="rows">)", html_escaped(entry.title));
     for (const auto& [label, text, shown] : entry.rows)
-      page += format("<dt>{}</dt><dd>{}</dd>", label, html_escaped(text));
+      page += format("<dt>{}</dt><dd>{}</dd>", name_of(label), html_escaped(text));
     page += "</dl></div>\n";
   }
   if (!advice.patch.empty())

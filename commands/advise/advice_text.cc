@@ -47,7 +47,7 @@ void add_prices(std::vector<std::string>& parts, const std::vector<Price>& price
 
 void add_costs(Entry& entry, const Fix& fix, std::int64_t seeds) {
   const auto add = [&entry](const std::string& when, const std::vector<std::string>& parts) {
-    entry.add("Price",
+    entry.add(Label::price,
               format("{}: {}", when, parts.empty() ? "none measured" : joined(parts, "; ")),
               parts.empty() ? Shown::never : Shown::mostly);
   };
@@ -76,7 +76,7 @@ std::vector<const Finding*> ranked(const std::vector<Finding>& findings) {
   std::vector<const Finding*> all;
   for (const auto& finding : findings) all.push_back(&finding);
   std::ranges::stable_sort(all, {}, [](const Finding* each) {
-    return std::pair(rank_of(each), each->symptom.kind != "violation");
+    return std::pair(rank_of(each), each->symptom.kind != report::HarmKind::violation);
   });
   return all;
 }
@@ -88,19 +88,22 @@ void add_needs(Entry& entry, const std::optional<Example>& example, const Advice
   needs.insert(needs.begin(),
                example->faults.size() == 1 ? example->faults.front() : example->needs.text);
   if (example->shrunk)
-    entry.add("Needs", format("{} (cause {})", joined(needs, "; "), example->evidence));
+    entry.add(Label::needs,
+              format("{} (cause {})", joined(needs, "; "), name_of(example->evidence)));
   for (const auto& real : advice.real_results) {
     if (real.example != example->file) continue;
-    entry.add("Real", real.text + (real.fix.empty() ? "" : "; " + real.fix_text));
-    if (real.result == "confirmed") entry.add("Models", joined(real.modelled, "; "));
+    entry.add(Label::real,
+              real.text + (real.fix == FixResult::not_run ? "" : "; " + real.fix_text));
+    if (real.result == report::RealVerdict::confirmed)
+      entry.add(Label::models, joined(real.modelled, "; "));
   }
 }
 
 void add_evidence(Entry& entry, const Symptom& symptom, const std::optional<Example>& example,
                   Shown shown) {
-  entry.add("Seen", symptom.where + (symptom.where.empty() ? "" : ": ") + symptom.why, shown);
+  entry.add(Label::seen, symptom.where + (symptom.where.empty() ? "" : ": ") + symptom.why, shown);
   if (!example) return;
-  entry.add("Example",
+  entry.add(Label::example,
             format("{} --seed {}: {}", example->file, example->seed,
                    example->faults.empty() ? "no fault is needed" : joined(example->faults, "; ")),
             Shown::never);
@@ -123,12 +126,12 @@ void add_changes(Entry& entry, const std::vector<SettingChange>& changes, const 
     };
     if (&*std::ranges::find_if(changes, is_same) != &change) continue;
     const auto others = std::ranges::count_if(changes, is_same) - 1;
-    entry.add("Set", format("{} in {}{} ({}{}; {}){}", change.written,
-                            change.file.empty() ? advice.scenario : change.file,
-                            change.line > 0 ? format(":{}", change.line) : "", change.owner,
-                            others > 0 ? format(" and {} more", others) : "",
-                            change.was.empty() ? "not set now" : "now " + change.was,
-                            patch_remark(change, advice)));
+    entry.add(Label::set, format("{} in {}{} ({}{}; {}){}", change.written,
+                                 change.file.empty() ? advice.scenario : change.file,
+                                 change.line > 0 ? format(":{}", change.line) : "", change.owner,
+                                 others > 0 ? format(" and {} more", others) : "",
+                                 change.was.empty() ? "not set now" : "now " + change.was,
+                                 patch_remark(change, advice)));
   }
 }
 
@@ -142,28 +145,29 @@ Entry entry_of(const std::vector<const Fix*>& fixes, std::size_t place, const Ad
   if (fix.still_harmed > fix.runs.after)
     result += format("; another cause remains in {} of those {}", fix.still_harmed - fix.runs.after,
                      fix.runs.before);
-  entry.add(fix.runs.after + fix.runs.fresh.value_or(0) == 0 ? "Fixes" : "Reduces", result);
+  entry.add(fix.runs.after + fix.runs.fresh.value_or(0) == 0 ? Label::fixes : Label::reduces,
+            result);
   add_needs(entry, fix.example, advice);
   for (const auto& [kind, before, after, fresh] : fix.effects) {
     if (kind != fix.symptom.kind && is_clear_rise(after, before))
-      entry.add("Also",
+      entry.add(Label::also,
                 format("{}: in {} of {} runs, was {}", title_of(kind), after, fix.seeds, before),
                 Shown::never);
   }
   add_costs(entry, fix, fix.seeds);
   if (fix.holds_when_harder)
-    entry.add("Holds", "also with faults ten times as long, and under ten times the load",
+    entry.add(Label::holds, "also with faults ten times as long, and under ten times the load",
               Shown::never);
-  for (const auto& limit : fix.limits) entry.add("Limit", limit, Shown::with_room);
+  for (const auto& limit : fix.limits) entry.add(Label::limit, limit, Shown::with_room);
   // The search finds the changes in another order than they are ranked in.
   std::vector<std::string> later;
   for (auto at = place + 1; at < fixes.size(); ++at) {
     if (fixes[at] < &fix) later.push_back(std::to_string(at + 1));
   }
   if (!later.empty())
-    entry.add("Note", format("Measured with change {} applied.", joined(later)), Shown::never);
+    entry.add(Label::note, format("Measured with change {} applied.", joined(later)), Shown::never);
   for (const auto& note : fix.notes)
-    entry.add("Note", note, contains(fix.code_changes, note) ? Shown::always : Shown::mostly);
+    entry.add(Label::note, note, contains(fix.code_changes, note) ? Shown::always : Shown::mostly);
   add_evidence(entry, fix.symptom, fix.example, Shown::with_room);
   return entry;
 }
@@ -175,7 +179,7 @@ std::string headline_of(const Advice& advice) {
     return "STOPPED. The pipeline fails without any fault, so fix this first: " + advice.stopped_by;
   const auto* start = advice.complete ? "" : "INCOMPLETE. ";
   const auto is_harmed = [](const Survival& cell) {
-    return (cell.after.empty() ? cell.outcome : cell.after) != "ok";
+    return cell.after.value_or(cell.outcome) != report::HarmKind::none;
   };
   const auto* other_faults = std::ranges::any_of(advice.matrix, is_harmed)
                                  ? " The pipeline does not pass every single fault below."
@@ -223,14 +227,14 @@ std::vector<Entry> entries_of(const Advice& advice) {
                        : format("in {} of {} runs", left.runs, advice.seeds + advice.fresh_seeds))};
     add_needs(entry, left.example, advice);
     for (const auto& note : left.notes)
-      entry.add("Note", note, contains(left.rejections, note) ? Shown::never : Shown::mostly);
+      entry.add(Label::note, note, contains(left.rejections, note) ? Shown::never : Shown::mostly);
     if (left.postponed) {
-      entry.add("Stopgap", format("This only postpones the harm, which returns {}:",
-                                  left.postponed->returns_if));
+      entry.add(Label::stopgap, format("This only postpones the harm, which returns {}:",
+                                       left.postponed->returns_if));
       add_changes(entry, left.postponed->changes, advice);
     }
     add_evidence(entry, left.symptom, left.example, Shown::always);
-    if (!left.example) entry.add("Run", left.reproduce, Shown::never);
+    if (!left.example) entry.add(Label::run, left.reproduce, Shown::never);
     entries.push_back(std::move(entry));
   }
   for (const auto& line : advice.not_checked) entries.push_back({"Not checked: " + line});
@@ -285,7 +289,8 @@ std::string text_of(const Advice& advice, std::size_t columns) {
   for (const auto& entry : entries_of(advice)) {
     text += "\n" + paragraph(entry.title, 3);
     for (const auto& [label, row, shown] : entry.rows)
-      text += format("   {:<9}{}", label, label == "Run" ? row + "\n" : paragraph(row, 12));
+      text += format("   {:<9}{}", name_of(label),
+                     label == Label::run ? row + "\n" : paragraph(row, 12));
   }
   text += matrix_text(advice, false) + "\n" + paragraph(effort_of(advice), 0);
   return advice.verify.empty() ? text : format("{}With all changes:\n  {}\n", text, advice.verify);
@@ -307,7 +312,7 @@ std::string markdown_of(const Advice& advice) {
   for (const auto& entry : entries_of(advice)) {
     text += format("\n#### {}\n\n", markdown_escaped(entry.title));
     for (const auto& [label, row, shown] : entry.rows)
-      text += format("- **{}:** {}\n", label, markdown_escaped(row));
+      text += format("- **{}:** {}\n", name_of(label), markdown_escaped(row));
   }
   if (!advice.matrix.empty()) text += format("\n```{}```\n", matrix_text(advice, false));
   if (advice.patch_check.verified) text += format("\n{}\n", verification_text(advice.patch_check));

@@ -82,7 +82,7 @@ class Adviser {
 
  private:
   static bool is_harm(const Symptom& symptom) {
-    return !is_waiting(symptom) && symptom.kind != "unjudged";
+    return !is_waiting(symptom) && symptom.kind != report::HarmKind::unjudged;
   }
 
   void name_first_start_harms() {
@@ -104,7 +104,7 @@ class Adviser {
   void report_first_finding(const Observation& seen) {
     for (const auto& symptom : symptoms_in({&seen})) {
       // An expectation may count on the scripted faults.
-      if (is_harm(symptom) && (symptom.kind != "violation" || seen.has_dead_link) &&
+      if (is_harm(symptom) && (symptom.kind != report::HarmKind::violation || seen.has_dead_link) &&
           request_.on_first_finding && !std::exchange(has_finding_, true))
         request_.on_first_finding(symptom, seen);
     }
@@ -130,8 +130,9 @@ class Adviser {
         std::ranges::any_of(flows_in(calm), [](const auto& flow) { return flow.pending > 0; });
     for (const auto& symptom : symptoms_in(calm)) {
       if (!advice_.complete || !counts(symptom) ||
-          (symptom.kind != "unjudged" && symptom.cause != report::dead_link_checker &&
-           (symptom.kind != "violation" || !is_stuck)))
+          (symptom.kind != report::HarmKind::unjudged &&
+           symptom.cause != report::dead_link_checker &&
+           (symptom.kind != report::HarmKind::violation || !is_stuck)))
         continue;
       advice_.stopped_by = symptom.why;
       advice_.complete = false;
@@ -293,7 +294,8 @@ class Adviser {
         advice_.remaining.emplace_back(remainder_of(symptom, runs_with(left_, symptom))).runs =
             hits;
     }
-    if (runs_with_kind(runs, "unjudged") == std::ssize(runs)) advice_.complete = false;
+    if (runs_with_kind(runs, report::HarmKind::unjudged) == std::ssize(runs))
+      advice_.complete = false;
     for (const auto* seen : runs) {
       for (const auto& line : seen->run.not_checked) {
         if (!contains(advice_.not_checked, line)) advice_.not_checked.push_back(line);
@@ -323,14 +325,14 @@ class Adviser {
     }
     // A violation names no cause, but it may quote a harm of its run that does.
     for (const auto& harm : symptoms_in({failing.front()})) {
-      if (symptom.kind != "violation" || harm.kind == symptom.kind || harm.why.empty() ||
-          symptom.why.find(harm.why) == std::string::npos)
+      if (symptom.kind != report::HarmKind::violation || harm.kind == symptom.kind ||
+          harm.why.empty() || symptom.why.find(harm.why) == std::string::npos)
         continue;
       for (const auto& remedy : fixer_.remedies(fixed_.sets, harm)) {
         if (remedy.changes.empty()) attempts.note(remedy.note);
       }
     }
-    if (attempts.notes.empty() && symptom.kind != "unjudged")
+    if (attempts.notes.empty() && symptom.kind != report::HarmKind::unjudged)
       attempts.note("No setting was tried against it; more --seeds or --runs may find one.");
     const auto seed = failing.front()->run.seed;
     return {symptom,           std::ssize(failing),
@@ -365,11 +367,12 @@ class Adviser {
       if (advice_.random_faults)
         std::ranges::copy(runs_with(single_, fix.symptom), std::back_inserter(failing_[at]));
       fix.example = example(fix.symptom, failing_[at]);
-      if (fix.example && !is_traced(fix.symptom)) fix.example->evidence = "tested";  // by the fix
+      if (fix.example && !is_traced(fix.symptom))
+        fix.example->evidence = report::CauseEvidence::tested;  // by the fix
     }
     for (auto& left : advice_.remaining) {
       // Removing a fault leaves such a run without a verdict for another reason.
-      if (left.symptom.kind != "unjudged")
+      if (left.symptom.kind != report::HarmKind::unjudged)
         left.example = example(left.symptom, runs_with(left_, left.symptom));
     }
   }

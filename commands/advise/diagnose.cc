@@ -19,9 +19,9 @@
 namespace logquake::scenario::advice {
 namespace {
 
-std::string harm_of(const Symptom& symptom) {
+report::HarmKind harm_of(const Symptom& symptom) {
   return symptom.cause == report::dead_link_checker || symptom.cause == liveness_checker
-             ? "outage"
+             ? report::HarmKind::outage
              : symptom.kind;
 }
 
@@ -31,7 +31,7 @@ std::optional<Symptom> subject_in(const Sample& first, const DiagnosisRequest& r
   for (auto symptom : symptoms) {
     // Only the experiments know whether a stall is waiting.
     auto plain = symptom;
-    if (is_waiting(plain)) plain.stage = "checkers";
+    if (is_waiting(plain)) plain.stage = report::PipelineStage::checkers;
     if (request.subject ? is_same(plain, *request.subject)
                         : !is_traced(symptom) && harm_of(symptom) == request.harm)
       return symptom;
@@ -64,7 +64,7 @@ class Diagnostician {
         request_(request),
         found_{.harm = request.harm,
                .where = symptom_.where,
-               .evidence = "unknown",
+               .evidence = report::CauseEvidence::unknown,
                .cause = "the experiments did not finish; `logquake advise --shrink` has more runs.",
                .seed = request.seed} {}
 
@@ -81,7 +81,7 @@ class Diagnostician {
       if (!runs_with(few, symptom_).empty()) try_remedies(*few.front());
     }
     if (tries_settings && witness && found_.cure.empty()) sweep(*witness);
-    if (!found_.cure.empty() && witness) found_.evidence = "tested";
+    if (!found_.cure.empty() && witness) found_.evidence = report::CauseEvidence::tested;
     if (found_.cure.empty()) advise_without_cure();
     found_.runs = experiments_.runs();
     return {std::move(found_), std::move(action_)};
@@ -107,7 +107,7 @@ class Diagnostician {
                             joined(needs, "; "));
     }
     if (is_waiting(symptom_)) found_.cause += " The data flows again within a minute after that.";
-    if (!needs.empty() || is_traced(symptom_)) found_.evidence = "tested";
+    if (!needs.empty() || is_traced(symptom_)) found_.evidence = report::CauseEvidence::tested;
     return witness;
   }
 
@@ -145,7 +145,7 @@ class Diagnostician {
       action_ = format(
           "Set {}. That ends it in this run, also with ten times the faults' length or the load.",
           settings);
-    } else if (symptom_.kind == "outage" && !run_.has_dead_link) {
+    } else if (symptom_.kind == report::HarmKind::outage && !run_.has_dead_link) {
       action_ = format("Set {}. That helps in this run; longer faults were not tried.", settings);
     } else {
       action_ = format(

@@ -14,7 +14,7 @@ namespace logquake::scenario::advice {
 struct DiagnosisRequest {
   std::uint64_t seed = 1;
   sim::Strategy strategy{};
-  std::string harm{};                // see report::MainHarm::kind
+  report::HarmKind harm = report::HarmKind::none;
   std::optional<Symptom> subject{};  // default: the first of that harm whose cause is not traced
   std::int64_t most_runs = 0;
   std::int64_t most_events = INT64_MAX;

@@ -35,12 +35,12 @@ bool shows(const Observation& seen, const Symptom& symptom) {
 }
 
 // A link that recovers by itself repeats work, as one that an operator restarts would.
-bool is_price(const Symptom& target, const std::string& kind) {
-  if (kind == "violation" || kind == "unjudged") return false;
-  const bool stops_data = target.kind == "unjudged" || target.stage == "ledger" ||
-                          target.cause == report::dead_link_checker ||
-                          target.cause == liveness_checker;
-  return is_worse(target.kind, kind) || (stops_data && kind == "duplicates");
+bool is_price(const Symptom& target, report::HarmKind kind) {
+  if (kind == report::HarmKind::violation || kind == report::HarmKind::unjudged) return false;
+  const bool stops_data =
+      target.kind == report::HarmKind::unjudged || target.stage == report::PipelineStage::ledger ||
+      target.cause == report::dead_link_checker || target.cause == liveness_checker;
+  return is_worse(target.kind, kind) || (stops_data && kind == report::HarmKind::duplicates);
 }
 
 std::vector<Symptom> symptoms_in(const Sample& sample) {
@@ -66,9 +66,9 @@ const Observation* with_fewest_faults(const Sample& sample) {
       sample, {}, [](const Observation* each) { return each->fault_summary.count; });
 }
 
-std::int64_t runs_with_kind(const Sample& sample, const std::string& kind) {
-  return std::ranges::count_if(sample, [&kind](const Observation* seen) {
-    return std::ranges::any_of(seen->symptoms, [&kind](const Symptom& each) {
+std::int64_t runs_with_kind(const Sample& sample, report::HarmKind kind) {
+  return std::ranges::count_if(sample, [kind](const Observation* seen) {
+    return std::ranges::any_of(seen->symptoms, [kind](const Symptom& each) {
       return each.kind == kind && !is_waiting(each);
     });
   });
@@ -84,10 +84,11 @@ Residue residue_of(const Symptom& target, const Sample& baseline, const Sample& 
     for (const auto& symptom : seen->symptoms) {
       // A run that ends early would hide the harm.
       const bool may_be_it = (symptom.kind == target.kind && symptom.stage == target.stage) ||
-                             symptom.kind == "violation" || symptom.cause == "crashed";
+                             symptom.kind == report::HarmKind::violation ||
+                             symptom.cause == "crashed";
       // A stall that ends is no other form of a dead link.
       const bool has_recovered =
-          symptom.kind == "outage" && before.has_dead_link && !seen->has_dead_link;
+          symptom.kind == report::HarmKind::outage && before.has_dead_link && !seen->has_dead_link;
       if (!is_same(symptom, target) && (!may_be_it || has_recovered || shows(before, symptom)))
         continue;
       add_symptom(left.symptoms, symptom);
@@ -101,7 +102,7 @@ Residue residue_of(const Symptom& target, const Sample& baseline, const Sample& 
 
 std::vector<Frequency> effects_of(const Sample& before, const Sample& after) {
   std::vector<Frequency> effects;
-  for (const auto& kind : kinds()) {
+  for (const auto kind : report::every(report::HarmKind{})) {
     const Frequency runs{kind, runs_with_kind(before, kind), runs_with_kind(after, kind)};
     if (runs.before + runs.after > 0) effects.push_back(runs);
   }
@@ -156,7 +157,8 @@ std::string objection_to(const Symptom& target, const Sample& before, const Samp
   });
   for (const auto& effect : effects_of(before, judged)) {
     // A link that recovers repeats some work, which a dead one never got to.
-    const bool has_recovered = target.kind == "outage" && effect.kind == "duplicates" &&
+    const bool has_recovered = target.kind == report::HarmKind::outage &&
+                               effect.kind == report::HarmKind::duplicates &&
                                std::ranges::any_of(before, &Observation::has_dead_link);
     if (is_price(target, effect.kind) || has_recovered) continue;
     const bool cancels_gain = effect.before == 0 && effect.after >= was - is;

@@ -12,13 +12,13 @@ namespace logquake::scenario::advice {
 
 bool shows(const Observation& seen, const Symptom& symptom);
 /// Whether a fix for `target` may cause harm of that kind, which is then reported with it.
-bool is_price(const Symptom& target, const std::string& kind);
+bool is_price(const Symptom& target, report::HarmKind kind);
 
 /// Added up; the worst kind first, and within it the most frequent.
 std::vector<Symptom> symptoms_in(const Sample& sample);
 Sample runs_with(const Sample& sample, const Symptom& symptom);
 const Observation* with_fewest_faults(const Sample& sample);
-std::int64_t runs_with_kind(const Sample& sample, const std::string& kind);
+std::int64_t runs_with_kind(const Sample& sample, report::HarmKind kind);
 
 /// What is left of a harm after a change. A new cause in the same place counts too: with acks=all
 /// the same records may be lost to min.insync.replicas=1.

@@ -16,26 +16,27 @@ std::optional<Example> example_of(Experiments& experiments, const Symptom& sympt
     const auto whole = experiments.written_out(*seen);
     if (!whole) return std::nullopt;
     for (auto& file : files_of_scenario(*whole, name)) files.push_back(std::move(file));
-    return Example{seen->run.seed,
-                   name,
-                   seen->faults,
-                   seen->fault_summary,
-                   {},
-                   is_traced(symptom) ? "traced" : "unknown",
-                   false};
+    return Example{
+        seen->run.seed,
+        name,
+        seen->faults,
+        seen->fault_summary,
+        {},
+        is_traced(symptom) ? report::CauseEvidence::traced : report::CauseEvidence::unknown,
+        false};
   }
   const auto witness = with_needed_faults(experiments, symptom, *seen);
   if (!witness) return std::nullopt;
 
   for (auto& file : files_of_scenario(witness->scenario, name)) files.push_back(std::move(file));
   Example example{seen->run.seed, name, witness->run->faults, witness->run->fault_summary};
-  example.evidence = is_traced(symptom)         ? "traced"
-                     : experiments.is_stopped() ? "unknown"
-                                                : "tested";
+  example.evidence = is_traced(symptom)         ? report::CauseEvidence::traced
+                     : experiments.is_stopped() ? report::CauseEvidence::unknown
+                                                : report::CauseEvidence::tested;
   if (!is_traced(symptom) || example.faults.empty())
     example.workloads = needed_workloads(experiments, symptom, *witness);
   if (!is_traced(symptom) && example.faults.empty() && example.workloads.empty())
-    example.evidence = "unknown";
+    example.evidence = report::CauseEvidence::unknown;
   return example;
 }
 

@@ -25,8 +25,9 @@ Observation observe(const RunResult& result) {
   const auto& flows = result.report.flows;
   for (const auto& flow : flows) {
     // Commits include those of sinks and listeners, which a fix for duplicates makes fewer.
-    if (flow.kind == "commit" &&
-        std::ranges::count(flows, "commit", &report::Flow::kind) < std::ssize(flows))
+    if (flow.kind == report::PipelineStage::commit &&
+        std::ranges::count(flows, report::PipelineStage::commit, &report::Flow::kind) <
+            std::ssize(flows))
       continue;
     seen.arrived[flow.from + " -> " + flow.to] += flow.delivered + flow.duplicated + flow.stale;
   }

@@ -75,7 +75,7 @@ std::optional<Fix> FixSearch::sweep(const Observation& example, bool uses_catalo
   if (!witness) return std::nullopt;
 
   // 150 runs cover all settings of a pipeline. Slow recovery from several faults gets the likeliest ones.
-  const bool is_minor = target_.kind == "outage" && !witness->run->has_dead_link &&
+  const bool is_minor = target_.kind == report::HarmKind::outage && !witness->run->has_dead_link &&
                         witness->run->fault_summary.count > 1 &&
                         !experiments_.configuration({})->mix.families.empty();
   Sweep sweep(experiments_, target_, uses_catalogue, *witness, is_minor ? 6 : 150);
@@ -114,10 +114,11 @@ std::optional<Remedy> FixSearch::next_remedy(const Residue& left) {
   const auto sets = sets_with(chosen_);
   const auto& scenario = *experiments_.configuration(sets);
   // A violation or a dead link names no setting, but the other harms of its runs may.
-  const bool has_dead_link =
-      target_.kind == "outage" && std::ranges::any_of(left.runs, &Observation::has_dead_link);
-  auto symptoms = target_.kind == "violation" ? std::vector<Symptom>() : left.symptoms;
-  if (target_.kind == "violation" || has_dead_link)
+  const bool has_dead_link = target_.kind == report::HarmKind::outage &&
+                             std::ranges::any_of(left.runs, &Observation::has_dead_link);
+  auto symptoms =
+      target_.kind == report::HarmKind::violation ? std::vector<Symptom>() : left.symptoms;
+  if (target_.kind == report::HarmKind::violation || has_dead_link)
     std::ranges::move(symptoms_in(left.runs), std::back_inserter(symptoms));
   for (const auto& symptom : symptoms) {
     for (auto& remedy : scenario.kit->remedies(scenario.document, symptom)) {
@@ -160,7 +161,7 @@ bool FixSearch::extend() {
 // price of not losing those records, whereas a change that also stops a healthy pipeline is wrong.
 bool FixSearch::delivers_without_faults(const Sets& sets) {
   const auto seed = baseline_.sample.front()->run.seed;
-  return target_.kind == "loss" &&
+  return target_.kind == report::HarmKind::loss &&
          reduced_flows(experiments_.run_without_faults(baseline_.sets, seed),
                        experiments_.run_without_faults(sets, seed), 90)
              .empty();

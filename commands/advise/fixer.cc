@@ -16,7 +16,7 @@ std::vector<Remedy> Fixer::remedies(const Sets& sets, const Symptom& symptom) {
 }
 
 Attempts& Fixer::attempts(const Symptom& symptom) {
-  return attempts_[format("{}/{}/{}", symptom.kind, symptom.stage,
+  return attempts_[format("{}/{}/{}", name_of(symptom.kind), name_of(symptom.stage),
                           is_traced(symptom) ? symptom.cause : signature_of(symptom.cause))];
 }
 
@@ -29,7 +29,7 @@ bool Fixer::is_worth_a_sweep(const Baseline& baseline, const Symptom& symptom) {
   if (is_waiting(symptom) || attempts(symptom).is_swept || symptom.entry.starts_with("program."))
     return false;
   // Drawn faults leave some runs without work, whatever the settings.
-  if (symptom.kind == "unjudged")
+  if (symptom.kind == report::HarmKind::unjudged)
     return runs_with(baseline.sample, symptom).size() == baseline.sample.size();
   // If the catalogue asks for a change of code, as for at-least-once delivery, a setting would only hide the harm.
   // But what happens without any fault is no price of at-least-once delivery.

@@ -20,8 +20,8 @@ class HarderTrial {
   HarderResult run() && {
     const auto& scenario = witness_.scenario;
     // A longer fault is a longer stall, and more load a greater lag, whatever the settings.
-    const bool is_delay = target_.kind == "outage" && !witness_.run->has_dead_link &&
-                          report::is_mere_delay(target_.entry);
+    const bool is_delay = target_.kind == report::HarmKind::outage &&
+                          !witness_.run->has_dead_link && report::is_mere_delay(target_.entry);
     if (is_delay || is_waiting(target_)) return {.is_complete = false};
     if (misses_old_rows()) {
       result_.returns_if = "if rows are older than the log: they never arrive";
@@ -46,14 +46,14 @@ class HarderTrial {
   bool returns_in(Value document) {
     if (document == witness_.scenario.document) return false;
     const auto* seen = observe(std::move(document), sets_);
-    if (target_.kind == "outage" && witness_.run->has_dead_link)
+    if (target_.kind == report::HarmKind::outage && witness_.run->has_dead_link)
       return seen != nullptr && seen->has_dead_link;  // any longer fault is a stall
     // A cause that is only an error message changes with the timeout that runs out.
     return seen != nullptr && std::ranges::any_of(seen->symptoms, [this](const Symptom& each) {
              return is_same(each, target_) ||
-                    (target_.kind != "violation" && target_.kind != "outage" &&
-                     !is_traced(target_) && each.kind == target_.kind &&
-                     each.stage == target_.stage);
+                    (target_.kind != report::HarmKind::violation &&
+                     target_.kind != report::HarmKind::outage && !is_traced(target_) &&
+                     each.kind == target_.kind && each.stage == target_.stage);
            });
   }
 

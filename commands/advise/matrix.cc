@@ -41,24 +41,22 @@ void add_outage(sim::FaultPlan& plan, sim::Fault fault, const std::string& node,
 }
 
 struct Outcome {
-  std::ptrdiff_t rank = PTRDIFF_MAX;  // lower is worse
-  std::string name = "ok";
+  report::HarmKind rank = report::HarmKind::none;
+  report::HarmKind name = report::HarmKind::none;
   std::string why{};
   const Observation* run = nullptr;
 };
 
 Outcome worst_of(std::span<const Observation* const> runs) {
-  const auto rank_of = [](std::string_view kind) {
-    return std::ranges::find(kinds(), kind) - kinds().begin();
-  };
   Outcome worst{.run = runs.front()};
   for (const auto* run : runs) {
     for (const auto& symptom : run->symptoms) {
-      const bool is_dead =
-          run->has_dead_link && (symptom.kind == "outage" || symptom.kind == "violation");
-      const auto rank = rank_of(is_dead ? "internal-loss" : symptom.kind);  // worse than duplicates
+      const bool is_dead = run->has_dead_link && (symptom.kind == report::HarmKind::outage ||
+                                                  symptom.kind == report::HarmKind::violation);
+      const auto rank =
+          is_dead ? report::HarmKind::internal_loss : symptom.kind;  // worse than duplicates
       if (!is_waiting(symptom) && rank < worst.rank)
-        worst = {rank, is_dead ? "dead link" : symptom.kind, symptom.why, run};
+        worst = {rank, is_dead ? report::HarmKind::dead_link : symptom.kind, symptom.why, run};
     }
   }
   return worst;

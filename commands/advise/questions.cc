@@ -18,7 +18,7 @@ std::optional<Symptom> harm_only_in(const Sample& changed, const Sample& usual, 
     if (is_waiting(symptom) || !runs_with(usual, symptom).empty()) continue;
     const auto runs = runs_with(changed, symptom).size();
     const bool is_named = !symptom.cause.empty() && sets.front().ends_with(symptom.cause);
-    const bool is_new_loss = is_worse(symptom.kind, "internal-loss") &&
+    const bool is_new_loss = is_worse(symptom.kind, report::HarmKind::internal_loss) &&
                              (runs > 1 || runs_with_kind(usual, symptom.kind) == 0);
     if (is_named || is_new_loss || runs >= std::max<std::size_t>(2, usual.size() / 2))
       return symptom;
@@ -39,7 +39,7 @@ std::vector<report::Question> questions_about(const Scenario& scenario, Experime
   const auto usual = experiments.hunt({}, first_seed, seeds);
   const auto secrets = secrets_of(scenario.document);
 
-  std::vector<std::pair<std::string, report::Question>> found;  // with the kind of harm
+  std::vector<std::pair<report::HarmKind, report::Question>> found;
   for (const auto& guess : guesses) {
     std::optional<Symptom> harm;
     bool has_run = false;
@@ -57,11 +57,12 @@ std::vector<report::Question> questions_about(const Scenario& scenario, Experime
         question.seed = runs_with(runs, *harm).front()->run.seed;
         question.harm = secrets.hide(
             format("{} ({})", title_of(harm->kind), is_traced(*harm) ? harm->cause : harm->why));
-        if (harm->kind == "loss") break;
+        if (harm->kind == report::HarmKind::loss) break;
       }
     }
     for (auto& set : question.sets) set = secrets.hide(set);
-    if (harm || !has_run) found.emplace_back(harm ? harm->kind : "", std::move(question));
+    if (harm || !has_run)
+      found.emplace_back(harm ? harm->kind : report::HarmKind::none, std::move(question));
   }
 
   std::ranges::stable_sort(found, is_worse, &decltype(found)::value_type::first);

@@ -47,7 +47,7 @@ Sweep::Sweep(Experiments& experiments, const Symptom& target, bool uses_catalogu
 
   for (auto& each : kit->alternatives(witness.scenario.document, hint)) {
     // Another interval only moves the window of a repeat away from this fault.
-    if (target.kind == "duplicates" && !witness.run->faults.empty() &&
+    if (target.kind == report::HarmKind::duplicates && !witness.run->faults.empty() &&
         each.batch.ends_with("times"))
       continue;
     const auto fitting = std::ranges::find_if(batches_, [&each](const Batch& batch) {
@@ -70,7 +70,8 @@ Result<Scenario> Sweep::changed(const Batch& batch) const {
   // Some checkers run only under settings that they know. Without its checker a harm is not gone,
   // but unseen. The ledger counts the other kinds by itself.
   for (const auto& checker : witness_.scenario.checkers) {
-    const bool may_report_it = target_.kind == "imprecision" || checker.name == target_.cause;
+    const bool may_report_it =
+        target_.kind == report::HarmKind::imprecision || checker.name == target_.cause;
     const auto count_in = [&checker](const Scenario& scenario) {
       return std::ranges::count(scenario.checkers, checker.name, &CheckerFactory::name);
     };
@@ -94,11 +95,13 @@ bool Sweep::is_cured(const Observation& before, const Observation& after) const 
     if (is_same(each, target_)) return true;
     if (is_waiting(each) || shows(before, each)) return false;
     // A link that reads nothing loses nothing.
-    if (each.kind == "outage" && (after.has_dead_link || each.stage == "ledger" ||
-                                  (before.faults.empty() && each.entry != "run.slow-link")))
+    if (each.kind == report::HarmKind::outage &&
+        (after.has_dead_link || each.stage == report::PipelineStage::ledger ||
+         (before.faults.empty() && each.entry != "run.slow-link")))
       return true;
     if (is_price(target_, each.kind)) return false;
-    return !recovers || (each.kind != "outage" && each.kind != "duplicates");
+    return !recovers ||
+           (each.kind != report::HarmKind::outage && each.kind != report::HarmKind::duplicates);
   };
   if (repeats_most(after) && !repeats_most(before)) return false;
   // A wait of 59 s in place of 61 s is not reported, but no cure either.
@@ -108,7 +111,9 @@ bool Sweep::is_cured(const Observation& before, const Observation& after) const 
     return false;
 
   // A write that is rejected during the faults is not lost. confirmed() checks that a healthy pipeline delivers.
-  const bool may_reject = target_.kind.ends_with("loss") && !before.faults.empty();
+  const bool may_reject =
+      (target_.kind == report::HarmKind::loss || target_.kind == report::HarmKind::internal_loss) &&
+      !before.faults.empty();
   // A change that keeps a fault from being injected has only dodged the attack.
   return std::ranges::none_of(after.symptoms, objects) &&
          after.fault_summary.count >= before.fault_summary.count &&

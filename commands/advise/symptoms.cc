@@ -15,7 +15,7 @@ namespace logquake::scenario::advice {
 
 Symptom symptom_of(const report::Finding& finding) {
   Symptom symptom{report::kind_of(finding),
-                  finding.flow != nullptr ? finding.flow->kind : "checkers",
+                  finding.flow != nullptr ? finding.flow->kind : report::PipelineStage::checkers,
                   finding.allowed_by,
                   finding.where(),
                   finding.why,
@@ -25,14 +25,15 @@ Symptom symptom_of(const report::Finding& finding) {
   if (finding.is_pending()) {
     // Its last error differs from run to run, so without a cause all pending data is one symptom.
     const bool has_cause = finding.allowed_by != finding.why;
-    symptom.stage = has_cause ? "checkers" : "ledger";
+    symptom.stage = has_cause ? report::PipelineStage::checkers : report::PipelineStage::ledger;
     if (!has_cause) symptom.cause = "undelivered data";
   }
   return symptom;
 }
 
 Symptom symptom_of(const report::Violation& violation) {
-  return {"violation", "checkers", violation.checker, "", violation.message};
+  return {report::HarmKind::violation, report::PipelineStage::checkers, violation.checker, "",
+          violation.message};
 }
 
 std::vector<Symptom> symptoms_of(const report::RunReport& report, bool only_waits) {
@@ -41,7 +42,7 @@ std::vector<Symptom> symptoms_of(const report::RunReport& report, bool only_wait
     auto symptom = symptom_of(finding);
     if (only_waits && finding.anomaly != nullptr && finding.anomaly->checker == "availability" &&
         (finding.unit == "stall" || finding.unit == report::failed_statement))
-      symptom.stage = "waiting";
+      symptom.stage = report::PipelineStage::waiting;
     add_symptom(all, symptom);
   }
   // The findings have the cause of a dead link, if it is known.
@@ -53,16 +54,18 @@ std::vector<Symptom> symptoms_of(const report::RunReport& report, bool only_wait
       add_symptom(all, symptom_of(violation));
   }
   if (report.verdict != report::Verdict::passed && report.violations.empty())
-    add_symptom(all,
-                {"unjudged", "", std::string(report::name_of(report.verdict)), "", report.stop});
-  std::erase_if(all, [](const Symptom& each) { return !contains(kinds(), each.kind); });
+    add_symptom(all, {report::HarmKind::unjudged, report::PipelineStage::none,
+                      std::string(report::name_of(report.verdict)), "", report.stop});
+  std::erase_if(all, [](const Symptom& each) { return each.kind > report::HarmKind::unjudged; });
   return all;
 }
 
-bool is_waiting(const Symptom& symptom) { return symptom.stage == "waiting"; }
+bool is_waiting(const Symptom& symptom) { return symptom.stage == report::PipelineStage::waiting; }
 
 bool is_traced(const Symptom& symptom) {
-  return symptom.kind != "violation" && symptom.kind != "unjudged" && symptom.stage != "ledger" &&
+  return symptom.kind != report::HarmKind::violation &&
+         symptom.kind != report::HarmKind::unjudged &&
+         symptom.stage != report::PipelineStage::ledger &&
          report::is_traced({.allowed_by = symptom.cause, .entry = symptom.entry});
 }
 
@@ -84,22 +87,11 @@ void add_symptom(std::vector<Symptom>& all, const Symptom& symptom) {
   all.push_back(symptom);
 }
 
-const std::vector<std::string>& kinds() {
-  static const std::vector<std::string> all{
-      "loss",        "divergence",  "internal-loss", "duplicates", "reordering",
-      "double-runs", "imprecision", "violation",     "outage",     "unjudged"};
-  return all;
-}
-
-bool is_worse(std::string_view kind, std::string_view other) {
-  return std::ranges::find(kinds(), kind) < std::ranges::find(kinds(), other);
-}
-
-std::string title_of(std::string_view kind) {
-  if (kind == "outage") return "outages";
-  if (const auto harm = report::harm_named(kind)) return std::string(report::title_of(*harm));
-  if (kind == "internal-loss") return "loss of internal state";
-  return kind == "violation" ? "violated invariants" : "runs without a verdict";
+std::string title_of(report::HarmKind kind) {
+  if (kind == report::HarmKind::outage) return "outages";
+  if (const auto harm = report::harm_of(kind)) return std::string(report::title_of(*harm));
+  if (kind == report::HarmKind::internal_loss) return "loss of internal state";
+  return kind == report::HarmKind::violation ? "violated invariants" : "runs without a verdict";
 }
 
 }  // namespace logquake::scenario::advice

@@ -25,10 +25,8 @@ bool is_same(const Symptom& one, const Symptom& other);
 /// Adds it to the one that it is like, if there is one.
 void add_symptom(std::vector<Symptom>& all, const Symptom& symptom);
 
-/// Every Symptom::kind, the worst first.
-const std::vector<std::string>& kinds();
-bool is_worse(std::string_view kind, std::string_view other);
+constexpr bool is_worse(report::HarmKind kind, report::HarmKind other) { return kind < other; }
 /// "data loss".
-std::string title_of(std::string_view kind);
+std::string title_of(report::HarmKind kind);
 
 }  // namespace logquake::scenario::advice

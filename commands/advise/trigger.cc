@@ -139,7 +139,7 @@ std::vector<std::string> needed_workloads(Experiments& experiments, const Sympto
     return variant_of(witness.scenario, std::move(document), {});
   };
   const auto ends_harm = [&](const Observation& seen) {
-    return !shows(seen, symptom) && runs_with_kind({&seen}, "unjudged") == 0 &&
+    return !shows(seen, symptom) && runs_with_kind({&seen}, report::HarmKind::unjudged) == 0 &&
            reduced_flows({witness.run}, {&seen}, 10).empty();
   };
 

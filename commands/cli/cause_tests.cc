@@ -62,7 +62,8 @@ void test_worst_harm(const Scenario& scenario, const sim::Strategy& strategy, Du
   const auto progress = [&](std::int64_t runs, const std::string&) {
     const Duration elapsed = std::chrono::steady_clock::now() - start;
     line.show(elapsed, [&] {
-      return format("testing the cause of the {}, run {}; --no-experiments skips this", harm, runs);
+      return format("testing the cause of the {}, run {}; --no-experiments skips this",
+                    name_of(harm), runs);
     });
     return elapsed < time;
   };
@@ -80,10 +81,10 @@ void test_worst_harm(const Scenario& scenario, const sim::Strategy& strategy, Du
   line.end();
   if (!tested) return;
   if (!tested->action.empty()) report.actions[harm] = tested->action;
-  const bool is_tested = tested->diagnosis.evidence == "tested";
+  const bool is_tested = tested->diagnosis.evidence == report::CauseEvidence::tested;
   if (is_tested || !advice::is_traced(*subject)) report.experiments = {tested->diagnosis};
   for (auto& anomaly : report.anomalies) {
-    if (is_tested && harm == "outage" && anomaly.entry == "run.unknown")
+    if (is_tested && harm == report::HarmKind::outage && anomaly.entry == "run.unknown")
       anomaly.allowed_by = "cause tested";
   }
 }

@@ -63,9 +63,11 @@ Result<advice::RealResult> confirm_example(const std::string& path, const Sympto
   advice::RealResult result{example.file, before->result, confirm::headline_of(*before),
                             before->modelled};
   // advice.json knows three results, and its text has the fourth.
-  if (before->result == confirm::real_only) result.result = confirm::not_reproduced;
+  if (before->result == confirm::RealVerdict::real_only)
+    result.result = confirm::RealVerdict::not_reproduced;
   // Where the real code does not show the harm, its absence after the change proves nothing.
-  if (changes == nullptr || before->result != confirm::confirmed || before->findings.empty())
+  if (changes == nullptr || before->result != confirm::RealVerdict::confirmed ||
+      before->findings.empty())
     return result;
   Overrides fixed;
   for (const auto& change : *changes) fixed.sets.push_back(change.set);
@@ -75,15 +77,15 @@ Result<advice::RealResult> confirm_example(const std::string& path, const Sympto
     return std::ranges::any_of(finding.counts, [](auto count) { return count > 0; });
   };
   if (std::ranges::any_of(after->findings, is_on_real_code)) {
-    result.fix = "fails";
+    result.fix = advice::FixResult::fails;
     result.fix_text = "the harm remains after the change";
-  } else if (after->result == confirm::unconfirmable) {
-    result.fix = confirm::unconfirmable;
+  } else if (after->result == confirm::RealVerdict::unconfirmable) {
+    result.fix = advice::FixResult::unconfirmable;
     result.fix_text = "the fix " + confirm::headline_of(*after);
   } else {
     const auto judged =
         std::ranges::count_if(after->runs, &std::string::empty, &confirm::RunOutcome::doubt);
-    result.fix = "holds";
+    result.fix = advice::FixResult::holds;
     result.fix_text = format("the fix holds in {}", report::counted(judged, "real run"));
   }
   return result;
@@ -184,9 +186,9 @@ int confirm_command(const Settings& settings, const Catalog& catalog) {
                    catalog.program(), shell_quoted(destination.path() + "/real.toml"),
                    result->runs.back().seed));
   }
-  return result->result == confirm::confirmed       ? 0
-         : result->result == confirm::unconfirmable ? 2
-                                                    : 1;
+  return result->result == confirm::RealVerdict::confirmed       ? 0
+         : result->result == confirm::RealVerdict::unconfirmable ? 2
+                                                                 : 1;
 }
 
 }  // namespace logquake::scenario

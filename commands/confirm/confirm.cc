@@ -52,11 +52,12 @@ bool fails_run(const Symptom& harm, const Scenario& scenario) {
     const std::string clause(excuse->clause.substr(0, excuse->clause.find(' ')));
     if (excuse->name == harm.entry && scenario.bans.clauses.contains(clause)) return true;
   }
-  const auto kind = report::harm_named(harm.kind);
-  if (!kind) return harm.kind == "violation";
+  const auto kind = harm_of(harm.kind);
+  if (!kind) return harm.kind == report::HarmKind::violation;
   const auto forbids = [&](Harm each) { return scenario.bans.forbid(each, harm.scopes); };
   // Flows count stale rows as divergence, and a copy that lacks rows has diverged.
-  const bool is_copy = harm.stage == "copy" || harm.stage == "replicate";
+  const bool is_copy =
+      harm.stage == report::PipelineStage::copy || harm.stage == report::PipelineStage::replicate;
   return scenario.bans.fails_by_default(*kind, harm.entry, harm.scopes) || forbids(*kind) ||
          (kind == Harm::divergence && forbids(Harm::staleness)) ||
          (kind == Harm::loss && is_copy && forbids(Harm::divergence));
@@ -75,7 +76,8 @@ Question question_of(const Scenario& scenario, const report::RunReport& model,
   const bool breaks_leads_to =
       std::ranges::count(model.violations, "leads-to", &report::Violation::checker) > 0;
   std::erase_if(harms, [&](const Symptom& harm) {
-    return !fails_run(harm, scenario) && !(breaks_leads_to && harm.stage == "leads-to");
+    return !fails_run(harm, scenario) &&
+           !(breaks_leads_to && harm.stage == report::PipelineStage::leads_to);
   });
   return {.failure = std::move(harms)};
 }
@@ -96,7 +98,7 @@ Result<Confirmation> confirm(const Scenario& scenario, const RealCode& code,
   Confirmation result{.logquake = std::string(version()),
                       .scenario = scenario.name,
                       .runtime = translation.runtime,
-                      .result = unconfirmable,
+                      .result = RealVerdict::unconfirmable,
                       .reason = translation.obstacle,
                       .real = translation.real,
                       .modelled = translation.modelled,

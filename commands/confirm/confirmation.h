@@ -15,19 +15,14 @@
 
 namespace logquake::scenario::confirm {
 
-// The values of Finding::result and Confirmation::result.
-inline constexpr const char* confirmed = "confirmed";
-inline constexpr const char* not_reproduced = "not reproduced";
-inline constexpr const char* unconfirmable = "cannot be confirmed";
-inline constexpr const char* real_only = "real-only harm";
+using report::RealVerdict;
 
-// The values of Finding::evidence.
-inline constexpr const char* was_seen = "seen";
-inline constexpr const char* was_absent = "absent";
-inline constexpr const char* not_looked_for = "not looked for";
+/// What the real runs show of one harm.
+enum class RealEvidence : std::uint8_t { not_looked_for, seen, absent };
+LOGQUAKE_ENUM_NAMES(RealEvidence, absent, "not looked for", "seen", "absent");
 
 struct FlowCounts {
-  std::string kind;
+  report::PipelineStage kind{};
   std::string where;  // "topic orders -> group billing"
   std::int64_t total = 0;
   std::int64_t duplicated = 0;
@@ -63,11 +58,11 @@ RunOutcome outcome_of(const RunResult& result);
 struct Finding {
   Symptom harm;  // its count is that of the models; zero if only the real code has it
   std::vector<std::int64_t> counts{};  // one for each real run
-  std::string result{};
+  RealVerdict result{};
   std::string reason{};     // unless it is confirmed
   std::string component{};  // that causes it
-  std::string evidence{};   // of the real runs
-  bool decides = true;      // false beside the findings that have failed the models' run
+  RealEvidence evidence{};
+  bool decides = true;  // false beside the findings that have failed the models' run
   LOGQUAKE_FIELDS(harm, counts, result, reason, component, evidence, decides);
 };
 
@@ -76,7 +71,7 @@ struct Confirmation {
   std::string logquake{};
   std::string scenario{};
   std::string runtime{};  // "Kafka 4.3.1"
-  std::string result{};
+  RealVerdict result{};
   std::string reason{};
   std::vector<std::string> real{};  // these four as in RealTranslation
   std::vector<std::string> modelled{};

@@ -18,9 +18,9 @@ namespace {
 
 using Rows = std::vector<std::vector<std::string>>;
 
-std::string result_text(const std::string& result, const std::string& reason,
-                        const std::string& runtime) {
-  return format("{}{}{}{}", result, result == unconfirmable ? "" : " on " + runtime,
+std::string result_text(RealVerdict result, const std::string& reason, const std::string& runtime) {
+  return format("{}{}{}{}", name_of(result),
+                result == RealVerdict::unconfirmable ? "" : " on " + runtime,
                 reason.empty() ? "" : ": ", reason);
 }
 
@@ -96,16 +96,16 @@ std::string finding_text(const Finding& finding, const std::string& runtime) {
   const auto result = finding.harm.count == 0
                           ? format("{}: {}; {}", finding.reason, sides, finding.harm.why)
                           : result_text(finding.result, finding.reason, runtime) +
-                                (finding.result == unconfirmable ? "" : "; " + sides);
-  return format("{} [{}; {}{}]", result, finding.component, finding.evidence,
+                                (finding.result == RealVerdict::unconfirmable ? "" : "; " + sides);
+  return format("{} [{}; {}{}]", result, finding.component, name_of(finding.evidence),
                 finding.decides ? "" : "; not what failed the run");
 }
 
 }  // namespace
 
 std::string finding_title(const Symptom& harm) {
-  const auto known = report::harm_named(harm.kind);
-  return format("{} ({}){}{}", known ? std::string(report::title_of(*known)) : harm.kind,
+  const auto known = harm_of(harm.kind);
+  return format("{} ({}){}{}", known ? report::title_of(*known) : name_of(harm.kind),
                 harm.cause.empty() ? "cause unknown" : harm.cause, harm.where.empty() ? "" : ", ",
                 harm.where);
 }
@@ -158,10 +158,11 @@ std::string html_of(const Confirmation& confirmation) {
       format("{} seed {} on the real code", confirmation.scenario, confirmation.model.seed);
   auto page = page_opening(title, style);
   // Green would read as "safe", so only the confirmed absence of harm gets it.
-  page +=
-      format("<header class=\"card banner tone-{}\"><h1>{}</h1><p>{}</p></header>\n",
-             confirmation.result == confirmed && confirmation.findings.empty() ? "good" : "warn",
-             html_escaped(title), html_escaped(headline_of(confirmation)));
+  page += format("<header class=\"card banner tone-{}\"><h1>{}</h1><p>{}</p></header>\n",
+                 confirmation.result == RealVerdict::confirmed && confirmation.findings.empty()
+                     ? "good"
+                     : "warn",
+                 html_escaped(title), html_escaped(headline_of(confirmation)));
   if (!confirmation.runs.empty()) {
     page += R"(<div class="card wide"><table>)";
     const auto rows = side_by_side(confirmation);

@@ -19,7 +19,9 @@ bool is_stop(const Symptom& harm) {
 }
 
 // A program's consumer may stop when its test does.
-bool has_backlog(const FlowCounts& flow) { return flow.pending > 0 && flow.kind != "outside"; }
+bool has_backlog(const FlowCounts& flow) {
+  return flow.pending > 0 && flow.kind != report::PipelineStage::outside;
+}
 
 const FlowCounts* flow_in(const RunOutcome& run, const std::string& where) {
   const auto flow = std::ranges::find(run.flows, where, &FlowCounts::where);
@@ -36,7 +38,8 @@ std::string why_blind(const RunOutcome& run, const Symptom* harm) {
     if (is_in_flow && flow.where != harm->where) continue;
     if (is_in_flow && flow.total == 0) return "that flow has no data on the real code";
     if (!has_backlog(flow)) continue;
-    if (is_in_flow && harm->kind == "loss" && std::ranges::any_of(run.harms, is_stop))
+    if (is_in_flow && harm->kind == report::HarmKind::loss &&
+        std::ranges::any_of(run.harms, is_stop))
       return format(
           "they arrive on neither side: the models lose {}, and the real code stops with {} "
           "pending",
@@ -72,15 +75,16 @@ class Judge {
   bool counts(const Symptom& harm) const {
     const auto& only = question_.only;
     // `advise` has outages under the stage "checkers".
-    return !only ||
-           (harm.kind == only->kind && (harm.stage == only->stage || harm.kind == "outage") &&
-            code_.are_same_cause(harm.entry, only->entry));
+    return !only || (harm.kind == only->kind &&
+                     (harm.stage == only->stage || harm.kind == report::HarmKind::outage) &&
+                     code_.are_same_cause(harm.entry, only->entry));
   }
 
   // A user's code gets its causes from the models' view of the traffic, which real servers do not give.
   bool is_same(const Symptom& one, const Symptom& other) const {
     return one.kind == other.kind && one.stage == other.stage && one.where == other.where &&
-           (one.stage == "leads-to" || code_.are_same_cause(one.entry, other.entry));
+           (one.stage == report::PipelineStage::leads_to ||
+            code_.are_same_cause(one.entry, other.entry));
   }
 
   bool may_be(const Symptom& modelled, const Symptom& seen) const {
@@ -126,10 +130,10 @@ class Judge {
   Finding finding_of(const Symptom& harm) const {
     Finding finding{harm,
                     counts_of(harm),
-                    unconfirmable,
+                    RealVerdict::unconfirmable,
                     code_.why_unobservable(document_, harm),
                     code_.component_of(harm),
-                    not_looked_for};
+                    RealEvidence::not_looked_for};
     finding.decides = !question_.failure ||
                       std::ranges::any_of(*question_.failure,
                                           [&](const auto& each) { return is_same(harm, each); });
@@ -137,16 +141,16 @@ class Judge {
     if (!finding.reason.empty()) return finding;
     for (std::size_t at = 0; at < all_.runs.size(); ++at) {
       if (finding.counts[at] == 0) continue;
-      finding.evidence = was_seen;
-      if (all_.runs[at].doubt.empty()) finding.result = confirmed;
+      finding.evidence = RealEvidence::seen;
+      if (all_.runs[at].doubt.empty()) finding.result = RealVerdict::confirmed;
     }
-    if (finding.evidence != was_seen) {
+    if (finding.evidence != RealEvidence::seen) {
       explain_absence(finding);
     } else if (is_stop(harm)) {
-      finding.result = unconfirmable;
+      finding.result = RealVerdict::unconfirmable;
       finding.reason = "the real code stops too, but its error cannot be matched to the models': " +
                        real_harm([&](const auto& each) { return is_same(harm, each); })->why;
-    } else if (finding.result != confirmed) {
+    } else if (finding.result != RealVerdict::confirmed) {
       finding.reason = "it was seen only in a real run without a verdict";
     }
     return finding;
@@ -155,22 +159,22 @@ class Judge {
   void explain_absence(Finding& finding) const {
     const auto& harm = finding.harm;
     if (const auto* general = real_harm([&](const auto& each) { return may_be(harm, each); })) {
-      finding.evidence = was_seen;
+      finding.evidence = RealEvidence::seen;
       finding.reason = format(
           "the real code has {} there too (model {}, real {}), but does not show its exact cause",
-          harm.kind, harm.count, general->count);
+          name_of(harm.kind), harm.count, general->count);
       return;
     }
     finding.reason = why_inconclusive(&harm);
     if (!finding.reason.empty()) return;
-    finding.result = not_reproduced;
-    finding.evidence = was_absent;
+    finding.result = RealVerdict::not_reproduced;
+    finding.evidence = RealEvidence::absent;
     const auto is_there = [&harm](const auto& each) {
       return each.kind == harm.kind && each.where == harm.where;
     };
     finding.reason =
         real_harm(is_there) != nullptr
-            ? format("the real code has {} there, but for another cause", harm.kind)
+            ? format("the real code has {} there, but for another cause", name_of(harm.kind))
             : format("not in {}", report::counted(runs_that_looked(&harm), "real run"));
   }
 
@@ -182,13 +186,14 @@ class Judge {
         };
         if (!counts(harm) || std::ranges::any_of(all_.findings, is_it)) continue;
         harm.count = 0;
-        all_.findings.push_back({harm, counts_of(harm), real_only, "only the real code shows it",
-                                 code_.component_of(harm), was_seen});
+        all_.findings.push_back({harm, counts_of(harm), RealVerdict::real_only,
+                                 "only the real code shows it", code_.component_of(harm),
+                                 RealEvidence::seen});
       }
     }
   }
 
-  void conclude(const char* result, std::string reason) {
+  void conclude(RealVerdict result, std::string reason) {
     all_.result = result;
     all_.reason = std::move(reason);
   }
@@ -196,7 +201,9 @@ class Judge {
   // These two return whether another run could change the result.
   bool conclude_harmless() {
     const auto& only = question_.only;
-    auto why = only && only->kind != "outage" ? code_.why_unobservable(document_, *only) : "";
+    auto why = only && only->kind != report::HarmKind::outage
+                   ? code_.why_unobservable(document_, *only)
+                   : "";
     const bool is_open = why.empty() && all_.findings.empty();
     if (why.empty() && !all_.model.doubt.empty())
       why = "the run of the models has no verdict: " + all_.model.doubt;
@@ -206,10 +213,11 @@ class Judge {
           "outside";
     if (why.empty()) why = why_inconclusive(nullptr);
     if (why.empty()) {
-      conclude(confirmed, format("no such harm on the models, or in {}",
-                                 report::counted(runs_that_looked(nullptr), "real run")));
+      conclude(RealVerdict::confirmed,
+               format("no such harm on the models, or in {}",
+                      report::counted(runs_that_looked(nullptr), "real run")));
     } else {
-      conclude(unconfirmable, std::move(why));
+      conclude(RealVerdict::unconfirmable, std::move(why));
     }
     return is_open;
   }
@@ -218,33 +226,36 @@ class Judge {
     auto findings = all_.findings;
     std::erase_if(findings,
                   [](const Finding& each) { return !is_of_models(each) || !each.decides; });
-    const auto number = [&findings](const char* result) {
+    const auto number = [&findings](RealVerdict result) {
       return std::ranges::count(findings, result, &Finding::result);
     };
     const auto all = report::counted(std::ssize(findings), "finding");
     if (findings.empty()) {
-      conclude(unconfirmable, "what failed the run is no harm that remains at its end");
-    } else if (number(not_reproduced) > 0) {
-      conclude(not_reproduced,
-               format("{} of {}; {} confirmed", number(not_reproduced), all, number(confirmed)));
-    } else if (number(confirmed) == 0) {
-      conclude(unconfirmable, findings.front().reason);
+      conclude(RealVerdict::unconfirmable,
+               "what failed the run is no harm that remains at its end");
+    } else if (number(RealVerdict::not_reproduced) > 0) {
+      conclude(RealVerdict::not_reproduced,
+               format("{} of {}; {} confirmed", number(RealVerdict::not_reproduced), all,
+                      number(RealVerdict::confirmed)));
+    } else if (number(RealVerdict::confirmed) == 0) {
+      conclude(RealVerdict::unconfirmable, findings.front().reason);
     } else {
-      conclude(confirmed,
-               number(unconfirmable) == 0
-                   ? ""
-                   : format("{} of {}; the rest cannot be confirmed", number(confirmed), all));
+      conclude(RealVerdict::confirmed, number(RealVerdict::unconfirmable) == 0
+                                           ? ""
+                                           : format("{} of {}; the rest cannot be confirmed",
+                                                    number(RealVerdict::confirmed), all));
     }
     return std::ranges::any_of(findings, [this](const Finding& each) {
-      return each.result != confirmed && code_.why_unobservable(document_, each.harm).empty();
+      return each.result != RealVerdict::confirmed &&
+             code_.why_unobservable(document_, each.harm).empty();
     });
   }
 
   /// Whether the models have this harm of the real code too, and only their cause was not seen.
   bool has_other_cause_only(const Symptom& harm) const {
     return std::ranges::any_of(all_.findings, [&harm](const Finding& each) {
-      return each.result == not_reproduced && each.decides && each.harm.kind == harm.kind &&
-             each.harm.where == harm.where;
+      return each.result == RealVerdict::not_reproduced && each.decides &&
+             each.harm.kind == harm.kind && each.harm.where == harm.where;
     });
   }
 
@@ -255,14 +266,14 @@ class Judge {
     }
     if (harms.empty()) return;
     std::stable_partition(harms.begin(), harms.end(), [](const Symptom& harm) {
-      return harm.kind == "loss" || harm.kind == "violation";
+      return harm.kind == report::HarmKind::loss || harm.kind == report::HarmKind::violation;
     });
     auto reason = finding_title(harms.front());
     if (harms.size() > 1) reason += format(", and {} more", harms.size() - 1);
     if (const auto known = std::ranges::count_if(all_.findings, is_of_models); known > 0)
       reason += format("; of the models' {}, {} confirmed", report::counted(known, "finding"),
-                       std::ranges::count(all_.findings, confirmed, &Finding::result));
-    conclude(real_only, std::move(reason));
+                       std::ranges::count(all_.findings, RealVerdict::confirmed, &Finding::result));
+    conclude(RealVerdict::real_only, std::move(reason));
   }
 
   Confirmation& all_;

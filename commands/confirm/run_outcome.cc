@@ -37,14 +37,14 @@ RunOutcome outcome_of(const RunResult& result) {
     if (finding.unit == report::failed_send || finding.unit == report::failed_statement)
       outcome.failed_writes += finding.count;
     if (finding.is_pending()) continue;  // compared as a column of its flow
-    const std::string stage = finding.flow != nullptr                      ? finding.flow->kind
-                              : finding.anomaly->checker == "availability" ? "availability"
-                                                                           : "checkers";
-    add_harm(
-        outcome.harms,
-        {(finding.is_internal() ? "internal-" : "") + std::string(name_of(finding.harm)), stage,
-         finding.allowed_by, finding.where().empty() ? finding.anomaly->unit : finding.where(),
-         finding.why, finding.scopes(), finding.count, finding.entry});
+    const auto stage = finding.flow != nullptr ? finding.flow->kind
+                       : finding.anomaly->checker == "availability"
+                           ? report::PipelineStage::availability
+                           : report::PipelineStage::checkers;
+    add_harm(outcome.harms,
+             {kind_of(finding.harm, finding.is_internal()), stage, finding.allowed_by,
+              finding.where().empty() ? finding.anomaly->unit : finding.where(), finding.why,
+              finding.scopes(), finding.count, finding.entry});
   }
   for (const auto& violation : report.violations) {
     // These repeat what the flows have.
@@ -52,8 +52,8 @@ RunOutcome outcome_of(const RunResult& result) {
         violation.checker == "leads-to" || violation.checker == "read-back")
       continue;
     const auto link = std::ranges::find(report.links, violation.message, report::dead_link_text);
-    add_harm(outcome.harms, {"violation",
-                             "checkers",
+    add_harm(outcome.harms, {report::HarmKind::violation,
+                             report::PipelineStage::checkers,
                              violation.checker,
                              link == report.links.end() ? "" : link->link,
                              violation.message,

@@ -16,6 +16,7 @@
 #include "harness/document/whole_json.h"
 #include "reports/run_report.h"
 #include "sim/base/describe.h"
+#include "sim/base/enum_names.h"
 #include "sim/base/json_text.h"
 #include "sim/base/time.h"
 
@@ -104,12 +105,6 @@ class JsonReader {
   }
 
  private:
-  static void read(const OrderedJson& json, report::Harm& value) {
-    const auto harm = report::harm_named(json.get<std::string>());
-    if (!harm) throw std::out_of_range("harm: " + printed_json(json) + " is not a known value");
-    value = *harm;
-  }
-
   static void read(const OrderedJson& json, report::Verdict& value) {
     using enum report::Verdict;
     const auto text = json.get<std::string>();
@@ -129,6 +124,10 @@ class JsonReader {
     } else if constexpr (detail::is_optional<T>) {
       value.reset();
       if (!json.is_null()) read(json, value.emplace());
+    } else if constexpr (NamedEnum<T>) {
+      const auto known = enum_named<T>(json.get<std::string>());
+      if (!known) throw std::out_of_range(printed_json(json) + " is not a known value");
+      value = *known;
     } else if constexpr (Described<T>) {
       JsonReader reader(json);
       value.io(reader);

@@ -42,7 +42,7 @@ std::string untested_cause_text(const HuntReport& report) {
   for (const auto& summary : report.summaries) {
     for (const auto& [harm, run] : summary.first_untraced) {
       if (std::ranges::count(report.causes, harm, &report::Diagnosis::harm) == 0)
-        return format("to test the cause of the {}: {}", harm, run.command);
+        return format("to test the cause of the {}: {}", name_of(harm), run.command);
     }
   }
   return {};

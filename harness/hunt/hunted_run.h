@@ -39,7 +39,7 @@ struct CountedAnomaly {
 
 /// The columns of a report::Flow, of one run or of many.
 struct FlowCounts {
-  std::string kind;
+  report::PipelineStage kind{};
   std::string from;
   std::string to;
   std::string unit;
@@ -100,7 +100,7 @@ struct HuntedRun {
   /// A guided hunt has one line for each seed too: the run that failed, or else the seed's own.
   /// These are the seed's other runs.
   std::vector<HuntedRun> others{};
-  std::vector<std::string> untraced{};  // see report::untraced_harms()
+  std::vector<report::HarmKind> untraced{};  // see report::untraced_harms()
   std::vector<report::HarmExplanation> explanations{};
   bool operator==(const HuntedRun&) const = default;
 

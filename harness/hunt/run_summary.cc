@@ -92,7 +92,7 @@ void RunSummary::add(const HuntedRun& run) {
   for (const auto& total : run.outcome) {
     if (!first_harmed.try_emplace(total.harm, example_run_of(run)).second) continue;
     const auto told =
-        std::ranges::find(run.explanations, name_of(total.harm), &report::HarmExplanation::harm);
+        std::ranges::find(run.explanations, kind_of(total.harm), &report::HarmExplanation::harm);
     if (told != run.explanations.end()) explanations.emplace(total.harm, *told);
   }
   if (!first_untraced_failure && run.verdict != report::Verdict::passed && !run.is_idle &&

@@ -24,7 +24,7 @@ struct ExampleRun {
 };
 
 struct HarmedRun {
-  std::string harm;  // see report::MainHarm::kind
+  report::HarmKind harm{};
   ExampleRun run;
 };
 
@@ -86,8 +86,8 @@ struct RunSummary {
   // To tell whether two configurations had the same runs, or the same kinds of faults.
   Fingerprint of_runs{};
   Fingerprint of_fault_kinds{};
-  std::map<std::string, ExampleRun> first_untraced{};  // by harm
-  std::optional<HarmedRun> first_untraced_failure{};   // that harm fails that run
+  std::map<report::HarmKind, ExampleRun> first_untraced{};
+  std::optional<HarmedRun> first_untraced_failure{};  // that harm fails that run
   /// Of the runs in `first_harmed`. Earlier releases did not record them.
   std::map<report::Harm, report::HarmExplanation> explanations{};
 };

@@ -45,7 +45,7 @@ std::vector<sim::EventId> ids(const Json& value) {
 }
 
 report::Flow read_flow(const Json& json) {
-  report::Flow flow{json.at("kind"),
+  report::Flow flow{named(every(report::PipelineStage()), json.at("kind")),
                     json.at("from"),
                     json.at("to"),
                     json.at("unit"),
@@ -109,7 +109,7 @@ void read_lists(const Json& json, report::RunReport& report) {
   for (const auto& anomaly : json.at("anomalies"))
     report.anomalies.push_back(read_anomaly(anomaly));
   for (const auto& each : json.value("explanations", Json::array()))
-    report.actions.emplace(each.at("harm").get<std::string>(),
+    report.actions.emplace(named(every(report::HarmKind()), each.at("harm")),
                            each.at("action").get<std::string>());
   json.at("pending").get_to(report.pending);
   for (const auto& flow : json.value("flows", Json::array()))
@@ -125,7 +125,7 @@ void read_lists(const Json& json, report::RunReport& report) {
                             .is_dead = link.at("dead")});
   for (const auto& each : json.value("causes", Json::array())) {
     auto cause = from_json_line<report::Diagnosis>(printed_json(each));
-    if (cause.evidence != "traced" && !cause.cause.empty())
+    if (cause.evidence != report::CauseEvidence::traced && !cause.cause.empty())
       report.experiments.push_back(std::move(cause));
   }
   if (json.contains("pipeline"))

@@ -75,7 +75,9 @@ void Patience::report_slow_recovery(Instant now, Findings& findings) const {
 std::optional<Pending> Patience::stalled_sink() const {
   if (!had_faults_) return std::nullopt;
   for (const auto& flow : world_.flows(false)) {
-    if (flow.pending == 0 || (flow.kind != "copy" && flow.kind != "sink")) continue;
+    if (flow.pending == 0 ||
+        (flow.kind != report::PipelineStage::copy && flow.kind != report::PipelineStage::sink))
+      continue;
     return Pending{
         format("{} is {} behind {}", flow.to, report::counted(flow.pending, flow.unit), flow.from),
         "C-INV-63",
@@ -97,7 +99,7 @@ bool Patience::has_backlog_shrunk() {
 }
 
 const Pending* Patience::first_open(const std::vector<Pending>& pending) const {
-  const auto hopeless = world_.dead_ends();
+  const auto dead_ends = world_.dead_ends();
   for (const auto& each : pending) {
     const auto is_final = [&each](const DeadEnd& one) {
       return one.explains(each) && !one.is_only_late;

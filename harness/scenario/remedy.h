@@ -6,15 +6,15 @@
 #include <vector>
 
 #include "harness/document/text_edit.h"
+#include "reports/harm_kind.h"
 #include "sim/base/fields.h"
 
 namespace logquake::scenario {
 
 /// One harm with one cause, in one or more runs.
 struct Symptom {
-  /// An anomaly class such as "loss", or "violation", "internal-loss" or "unjudged".
-  std::string kind;
-  std::string stage{};  // where on its way: Flow::kind, or "checkers"
+  report::HarmKind kind = report::HarmKind::none;
+  report::PipelineStage stage{};
   std::string cause{};  // FlowCause::allowed_by or Excuse::allowed_by; of a violation, its checker
   std::string where{};  // of one example: "topic orders -> group billing"
   std::string why{};    // of one example

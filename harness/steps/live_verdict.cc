@@ -41,7 +41,7 @@ std::string verdict_as_json(std::string_view name, const std::string& headline,
   }
   auto harms = Json::array();
   for (const auto& each : report::explanations_of(run)) {
-    harms.push_back({{"harm", each.harm},
+    harms.push_back({{"harm", name_of(each.harm)},
                      {"title", each.title},
                      {"what", each.what},
                      {"why", each.why},

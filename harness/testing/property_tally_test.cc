@@ -39,7 +39,7 @@ TEST(PropertyTally, FailsUntilEachStepHasSucceededOnce) {
 
 TEST(PropertyTally, AddsUpTheHarmOfItsCases) {
   auto lossy = case_that_is(report::Verdict::passed);
-  lossy.flows.push_back({.kind = "produce",
+  lossy.flows.push_back({.kind = report::PipelineStage::produce,
                          .from = "producers",
                          .to = "topic t",
                          .unit = "record",

@@ -41,10 +41,12 @@ OracleCounts counts_of(const report::Flow& flow) {
 std::map<std::string, OracleCounts> ledger_counts(const report::RunReport& report) {
   std::map<std::string, OracleCounts> counts;
   for (const auto& flow : report.flows) {
-    if (flow.not_checked.empty() && flow.kind != "route") counts[flow.to] = counts_of(flow);
+    if (flow.not_checked.empty() && flow.kind != report::PipelineStage::route)
+      counts[flow.to] = counts_of(flow);
   }
   for (const auto& flow : report.flows) {
-    if (flow.kind == "route") counts["its consumers"].missing += counts_of(flow).missing;
+    if (flow.kind == report::PipelineStage::route)
+      counts["its consumers"].missing += counts_of(flow).missing;
   }
   return counts;
 }

@@ -185,7 +185,7 @@ TEST_P(StableResults, StayTheSameForTenMoreMinutes) {
     const auto ignored = endless_targets(text);
     EXPECT_EQ(flow_counts_of(first, ignored), flow_counts_of(second, ignored));
     for (const auto& flow : first.flows) {
-      if (flow.kind == "route" || ignored.contains(flow.to) ||
+      if (flow.kind == report::PipelineStage::route || ignored.contains(flow.to) ||
           (flow.to == "topic orders" && has_part(text, "compact")) || !flow.not_checked.empty() ||
           !later.counts().contains(flow.to) || !at_the_end.counts().contains(flow.to))
         continue;

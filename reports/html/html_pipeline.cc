@@ -50,7 +50,7 @@ class PipelineDrawing {
     // A run can have flows that no file predicts, such as those of real clients. Commits would
     // repeat what the tables show, unless some were lost.
     for (const auto& flow : flows) {
-      if (arrows_with(flow) == 0 && (flow.kind != "commit" || flow.lost > 0) &&
+      if (arrows_with(flow) == 0 && (flow.kind != PipelineStage::commit || flow.lost > 0) &&
           arrows_.size() < pipeline.arrows.size() + most_boxes)
         arrows_.push_back({flow.from, flow.to, flow.from, flow.to});
     }

@@ -142,7 +142,8 @@ class Page {
 
   void explanation(const HarmExplanation& told) {
     put(R"(<dl class="explanation"><dt class="{}">{}</dt><dd>{}</dd><dt>Why</dt><dd>{}</dd>)",
-        told.harm == "loss" ? "is-lost" : "is-harmed", e(told.title), e(told.what), e(told.why));
+        told.harm == HarmKind::loss ? "is-lost" : "is-harmed", e(told.title), e(told.what),
+        e(told.why));
     if (!told.action.empty()) put("<dt>What to do</dt><dd>{}</dd>", e(told.action));
     out_ += "</dl>\n";
   }

@@ -24,12 +24,14 @@ bool is_mere_delay(std::string_view entry) {
 std::vector<Diagnosis> diagnoses_of(const RunReport& report) {
   auto all = report.experiments;
   const auto add = [&](Harm harm, std::string where, bool traced, const std::string& cause) {
-    const std::string name(name_of(harm == Harm::staleness ? Harm::divergence : harm));
+    const auto kind = kind_of(harm == Harm::staleness ? Harm::divergence : harm);
     const auto has_tested_it = [&](const Diagnosis& each) {
-      return each.harm == name && (!traced || (each.where == where && each.evidence == "tested"));
+      return each.harm == kind &&
+             (!traced || (each.where == where && each.evidence == CauseEvidence::tested));
     };
     if (std::ranges::any_of(report.experiments, has_tested_it)) return;
-    all.push_back({name, std::move(where), traced ? "traced" : "unknown", traced ? cause : ""});
+    all.push_back({kind, std::move(where), traced ? CauseEvidence::traced : CauseEvidence::unknown,
+                   traced ? cause : ""});
     all.back().seed = report.seed;
   };
 
@@ -51,18 +53,19 @@ std::vector<Diagnosis> diagnoses_of(const RunReport& report) {
   return all;
 }
 
-std::vector<std::string> untraced_harms(const RunReport& report) {
-  std::vector<std::string> harms;
+std::vector<HarmKind> untraced_harms(const RunReport& report) {
+  std::vector<HarmKind> harms;
   for (const auto& each : diagnoses_of(report)) {
-    if (each.evidence == "unknown" && !contains(harms, each.harm)) harms.push_back(each.harm);
+    if (each.evidence == CauseEvidence::unknown && !contains(harms, each.harm))
+      harms.push_back(each.harm);
   }
   return harms;
 }
 
 std::string diagnosis_text(const Diagnosis& diagnosis) {
-  return format("Cause of the {}{}, {} {}: {}", diagnosis.harm,
+  return format("Cause of the {}{}, {} {}: {}", name_of(diagnosis.harm),
                 diagnosis.where.empty() ? "" : format(" ({})", diagnosis.where),
-                diagnosis.evidence == "tested" ? "tested in" : "unknown after",
+                diagnosis.evidence == CauseEvidence::tested ? "tested in" : "unknown after",
                 counted(diagnosis.runs, "run"), diagnosis.cause);
 }
 

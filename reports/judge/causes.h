@@ -13,8 +13,8 @@ namespace logquake::report {
 bool is_traced(const Finding& finding);
 /// Whether an outage of that catalogue entry is a stall or a lag, in which nothing has failed.
 bool is_mere_delay(std::string_view entry);
-/// The names of the harms for which only experiments can find the cause.
-std::vector<std::string> untraced_harms(const RunReport& report);
+/// The harms for which only experiments can find the cause.
+std::vector<HarmKind> untraced_harms(const RunReport& report);
 /// All findings, with the results of the report's experiments.
 std::vector<Diagnosis> diagnoses_of(const RunReport& report);
 

@@ -31,7 +31,8 @@ bool never_arrives(const Finding& finding, const Bans& bans, const RunEnd& end,
 
 bool fails(const Finding& finding, const Bans& bans, const RunEnd& end, const Judgement& result) {
   // The checker of a `leads-to` knows how many outputs the user expects.
-  if (finding.flow != nullptr ? finding.flow->kind == "leads-to" : finding.anomaly->is_indirect)
+  if (finding.flow != nullptr ? finding.flow->kind == PipelineStage::leads_to
+                              : finding.anomaly->is_indirect)
     return false;
   return bans.fails_by_default(finding.harm, finding.entry, finding.scopes()) ||
          never_arrives(finding, bans, end, result);

@@ -12,7 +12,7 @@ namespace {
 void add_backlog(LinkStatus& link, const RunReport& observed) {
   for (const auto& flow : observed.flows) {
     for (const auto& cause : flow.causes) {
-      if (cause.harm != Harm::outage || flow.kind == "outside" ||
+      if (cause.harm != Harm::outage || flow.kind == PipelineStage::outside ||
           (cause.link.empty() ? flow.to : cause.link) != link.link)
         continue;
       link.has_backlog = true;

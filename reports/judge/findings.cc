@@ -18,9 +18,9 @@ bool has_failed_check(const RunReport& report) {
 bool is_from_program(const RunReport& report, const Flow& flow, const FlowCause& cause) {
   // A `leads-to` with at-most-once passes with a loss, which is then by design.
   const bool breaks_leads_to =
-      flow.kind == "leads-to" && cause.harm == Harm::loss && has_failed_check(report);
-  return cause.is_program_bug() ||
-         (cause.allowed_by == by_application && (flow.kind == "outside" || breaks_leads_to));
+      flow.kind == PipelineStage::leads_to && cause.harm == Harm::loss && has_failed_check(report);
+  return cause.is_program_bug() || (cause.allowed_by == by_application &&
+                                    (flow.kind == PipelineStage::outside || breaks_leads_to));
 }
 
 /// Whether the flow's count stands for the anomaly, because both are about the same items.
@@ -30,7 +30,8 @@ bool counts_anomaly(const Flow& flow, const FlowCause& cause, const Anomaly& ano
   if (cause.harm != harm || !anomaly.unit.empty() || anomaly.is_internal) return false;
   // A program can lose records of a topic that has lost others.
   if (anomaly.is_program_bug())
-    return flow.kind == "leads-to" && !cause.is_upstream && share_data(flow.scopes, anomaly.scopes);
+    return flow.kind == PipelineStage::leads_to && !cause.is_upstream &&
+           share_data(flow.scopes, anomaly.scopes);
   // One without scopes is about the same items if the same event took them.
   const bool has_same_event =
       std::ranges::find_first_of(anomaly.facts, cause.facts) != anomaly.facts.end();
@@ -63,7 +64,7 @@ bool share_data(const std::vector<std::string>& one, const std::vector<std::stri
 const Anomaly* dead_end_of(const Flow& flow, const std::vector<Anomaly>& anomalies) {
   const auto found = std::ranges::find_if(anomalies, [&flow](const Anomaly& each) {
     // A real client may stop when its test does, but a program must catch up.
-    if (flow.kind == "outside")
+    if (flow.kind == PipelineStage::outside)
       return is_program_lag(each) && std::ranges::is_permutation(each.scopes, flow.scopes);
     return (each.checker == "liveness" || each.checker == "known-hazards") &&
            !each.allowed_by.empty() &&
@@ -106,7 +107,8 @@ std::vector<Finding> findings_of(const RunReport& report) {
                       &cause};
       if (finding.is_pending()) {
         const auto* end = dead_end_of(flow, report.anomalies);
-        if (cause.is_upstream || !is_complete || (flow.kind == "outside" && end == nullptr))
+        if (cause.is_upstream || !is_complete ||
+            (flow.kind == PipelineStage::outside && end == nullptr))
           continue;
         finding.unit = "undelivered " + flow.unit;
         finding.allowed_by = end != nullptr ? end->allowed_by : cause.why;

@@ -18,13 +18,13 @@ bool is_counted_in_flows(Harm harm) {
 
 bool bans_cause(const Ban& ban, const Flow& flow, const FlowCause& cause) {
   if (ban.harm == Harm::outage)
-    return cause.harm == Harm::outage && flow.kind != "outside" && !cause.is_upstream;
+    return cause.harm == Harm::outage && flow.kind != PipelineStage::outside && !cause.is_upstream;
   // Without a scope the flow that counts the same items first is the one to report.
   if (!is_counted_in_flows(ban.harm) || (cause.is_upstream && ban.scope.empty())) return false;
   if (cause.harm == Harm::divergence)
     return ban.harm == Harm::divergence || ban.harm == Harm::staleness;
   // A copy that lacks rows has diverged from its source, too.
-  const bool is_copy = flow.kind == "copy" || flow.kind == "replicate";
+  const bool is_copy = flow.kind == PipelineStage::copy || flow.kind == PipelineStage::replicate;
   return ban.harm == cause.harm ||
          (is_copy && cause.harm == Harm::loss && ban.harm == Harm::divergence);
 }
@@ -70,9 +70,9 @@ class FlowRules {
  private:
   void apply(const Ban& ban, const Flow& flow) {
     // Real consumers stop when their test does, and only a `leads-to` knows what they are to do.
-    const bool is_outside = flow.kind == "outside";
+    const bool is_outside = flow.kind == PipelineStage::outside;
     if (is_counted_in_flows(ban.harm) && !is_outside && !flow.not_checked.empty() &&
-        flow.kind != "leads-to")
+        flow.kind != PipelineStage::leads_to)
       doubt(DoubtKind::not_checked, format("--forbid {} cannot be checked from {} to {}: {}",
                                            ban.text(), flow.from, flow.to, flow.not_checked));
     const bool must_arrive = is_counted_in_flows(ban.harm) && ban.harm != Harm::duplicates &&

@@ -18,9 +18,9 @@ namespace logquake::report {
 namespace {
 
 std::string title_of(const MainHarm& harm) {
-  if (harm.kind == violation_kind) return "broken invariant";
-  if (harm.kind == "outage") return "outage";
-  if (harm.findings.empty()) return harm.kind;
+  if (harm.kind == HarmKind::violation) return "broken invariant";
+  if (harm.kind == HarmKind::outage) return "outage";
+  if (harm.findings.empty()) return std::string(name_of(harm.kind));
   const auto& first = harm.findings.front();
   std::string title(report::title_of(first.harm));
   std::ranges::replace(title, '-', ' ');
@@ -119,7 +119,8 @@ void explain_dead_link(const MainHarm& harm, HarmExplanation& told) {
                                                           : "is stuck";
   told.what = as_sentence(format("{} {}", link.link, state));
   const auto pending = std::ranges::find_if(harm.findings, [](const Finding& each) {
-    return each.is_pending() && each.flow->kind != "commit";  // those wait for their own server
+    return each.is_pending() &&
+           each.flow->kind != PipelineStage::commit;  // those wait for their own server
   });
   const auto* named = pending == harm.findings.end() ? nullptr : pending->flow;
   if (named != nullptr) told.what += " " + flow_sentence(*pending);
@@ -143,7 +144,7 @@ void add_experiments(const RunReport& report, const MainHarm& harm, HarmExplanat
   const bool is_known = harm.dead_link != nullptr ? !harm.dead_link->allowed_by.empty()
                                                   : is_traced(harm.findings.front());
   std::string more;
-  if (tested != report.experiments.end() && tested->evidence == "tested") {
+  if (tested != report.experiments.end() && tested->evidence == CauseEvidence::tested) {
     more = format("Tested in {}: {}", counted(tested->runs, "run"), tested->cause);
   } else if (!is_known && tested != report.experiments.end()) {
     more = format("The cause is still unknown after {}: {}", counted(tested->runs, "run"),
@@ -170,11 +171,12 @@ std::string violated_reason(const RunReport& report) {
   if (harms.empty() || harms.front().violation == nullptr) return report.stop;
   const auto& first = harms.front();
   if (first.violation->allow)
-    return first.kind == "outage" ? "data never arrives"
-           : first.kind == "loss" ? "data was lost"
-                                  : "a copy differs from its source";
+    return first.kind == HarmKind::outage ? "data never arrives"
+           : first.kind == HarmKind::loss ? "data was lost"
+                                          : "a copy differs from its source";
   if (first.violation->forbidden)
-    return format("this scenario forbids {}", first.kind == "outage" ? "outages" : title_of(first));
+    return format("this scenario forbids {}",
+                  first.kind == HarmKind::outage ? "outages" : title_of(first));
   if (first.dead_link != nullptr) return "the pipeline does not recover by itself";
   return format("the checker {} fails", first.violation->checker);
 }

@@ -11,7 +11,7 @@
 namespace logquake::report {
 
 struct HarmExplanation {
-  std::string harm;     // see MainHarm::kind
+  HarmKind harm = HarmKind::none;
   std::string title{};  // "Data loss"
   std::string what{};   // happened, and to how much
   std::string why{};

@@ -11,7 +11,7 @@ namespace logquake::report::harm_explanation_test {
 namespace {
 
 Flow flow_with(Harm harm, std::int64_t count, const std::string& allowed_by) {
-  return {.kind = "produce",
+  return {.kind = PipelineStage::produce,
           .from = "producers",
           .to = "topic payments",
           .unit = "acknowledged record",
@@ -22,12 +22,14 @@ Flow flow_with(Harm harm, std::int64_t count, const std::string& allowed_by) {
 TEST(HarmExplanations, SayWhatHappenedToHowMuchWhyAndWhatToDo) {
   RunReport report;
   report.flows = {flow_with(Harm::loss, 2, "acks=0"), flow_with(Harm::loss, 9, "acks=1")};
-  report.actions["loss"] = "Set acks=all.";
-  report.experiments = {
-      {.harm = "loss", .evidence = "tested", .cause = "it needs a crash.", .runs = 4}};
+  report.actions[HarmKind::loss] = "Set acks=all.";
+  report.experiments = {{.harm = HarmKind::loss,
+                         .evidence = CauseEvidence::tested,
+                         .cause = "it needs a crash.",
+                         .runs = 4}};
 
   const HarmExplanation expected{
-      "loss", "Data loss",
+      HarmKind::loss, "Data loss",
       "9 of 108 acknowledged records were lost between producers and topic payments. In addition: "
       "2 "
       "acknowledged records (acks=0).",
@@ -78,7 +80,7 @@ TEST(HarmExplanations, BeginWithTheHarmThatFailsTheRun) {
   const auto told = explanations_of(report);
   ASSERT_EQ(told.size(), 2U);
   EXPECT_TRUE(told[0].what.starts_with("1 of 108 acknowledged records was duplicated"));
-  EXPECT_EQ(told[1].harm, "loss");
+  EXPECT_EQ(told[1].harm, HarmKind::loss);
   EXPECT_EQ(verdict_line(report).reason, "this scenario forbids duplicates");
 }
 

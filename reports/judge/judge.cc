@@ -27,7 +27,8 @@ bool has_unexplained_backlog(const RunReport& observed) {
   if (std::ranges::any_of(observed.links, &LinkStatus::has_backlog) && observed.pending.empty())
     return true;
   return std::ranges::any_of(observed.flows, [&observed](const Flow& flow) {
-    return flow.kind != "outside" && dead_end_of(flow, observed.anomalies) == nullptr &&
+    return flow.kind != PipelineStage::outside &&
+           dead_end_of(flow, observed.anomalies) == nullptr &&
            std::ranges::any_of(flow.causes, [](const FlowCause& cause) {
              return cause.harm == Harm::outage && !cause.is_upstream;
            });

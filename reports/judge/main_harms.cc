@@ -8,7 +8,7 @@
 namespace logquake::report {
 namespace {
 
-MainHarm& harm_of_kind(const std::string& kind, std::vector<MainHarm>& all) {
+MainHarm& harm_of_kind(HarmKind kind, std::vector<MainHarm>& all) {
   const auto known = std::ranges::find(all, kind, &MainHarm::kind);
   return known != all.end() ? *known : all.emplace_back(MainHarm{kind});
 }
@@ -23,7 +23,7 @@ MainHarm& harm_behind(const Violation& violation, std::vector<MainHarm>& all) {
            (!error.empty() && violation.message.find(error) != std::string::npos);
   };
   if (violation.checker == dead_link_checker || std::ranges::any_of(all, is_its_cause))
-    return harm_of_kind("outage", all);
+    return harm_of_kind(HarmKind::outage, all);
   if (violation.forbidden) {
     const auto own = finding_of(*violation.forbidden);
     auto& harm = harm_of_kind(kind_of(own), all);
@@ -34,17 +34,17 @@ MainHarm& harm_behind(const Violation& violation, std::vector<MainHarm>& all) {
   // A `leads-to` is a checker and a flow.
   const auto counted = std::ranges::find_if(all, [&violation](const MainHarm& each) {
     return std::ranges::any_of(each.findings, [&violation](const Finding& finding) {
-      return finding.flow != nullptr && finding.flow->kind == violation.checker;
+      return finding.flow != nullptr && name_of(finding.flow->kind) == violation.checker;
     });
   });
-  return counted != all.end() ? *counted : harm_of_kind(violation_kind, all);
+  return counted != all.end() ? *counted : harm_of_kind(HarmKind::violation, all);
 }
 
 }  // namespace
 
-std::string kind_of(const Finding& finding) {
+HarmKind kind_of(const Finding& finding) {
   const auto harm = finding.harm == Harm::staleness ? Harm::divergence : finding.harm;
-  return (finding.is_internal() ? "internal-" : "") + std::string(name_of(harm));
+  return kind_of(harm, finding.is_internal());
 }
 
 std::vector<MainHarm> main_harms(const RunReport& report) {
@@ -57,7 +57,7 @@ std::vector<MainHarm> main_harms(const RunReport& report) {
   for (auto& each : findings) harm_of_kind(kind_of(each), all).findings.push_back(std::move(each));
   if (const auto dead = std::ranges::find(report.links, true, &LinkStatus::is_dead);
       dead != report.links.end()) {
-    auto& outage = harm_of_kind("outage", all);
+    auto& outage = harm_of_kind(HarmKind::outage, all);
     outage.dead_link = &*dead;
     std::stable_partition(
         outage.findings.begin(), outage.findings.end(),

@@ -8,19 +8,17 @@
 
 namespace logquake::report {
 
-inline constexpr const char* violation_kind = "violation";
-
 /// All harm of one kind. It points into its report.
 struct MainHarm {
-  std::string kind;  // "loss", "internal-loss" or `violation_kind`
+  HarmKind kind;
   /// The largest first. Empty only for a violation, and for a dead link that nothing waits for.
   std::vector<Finding> findings{};
   const LinkStatus* dead_link = nullptr;
   const Violation* violation = nullptr;  // by which it fails the run
 };
 
-/// "divergence" also for staleness, and "internal-loss" for the platform's own topics.
-std::string kind_of(const Finding& finding);
+/// Staleness counts as divergence here.
+HarmKind kind_of(const Finding& finding);
 
 /// Invariants: each finding is in exactly one; what fails the run comes first, then the worst harm.
 std::vector<MainHarm> main_harms(const RunReport& report);

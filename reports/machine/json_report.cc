@@ -102,7 +102,7 @@ Json flows_of(const RunReport& report) {
                         {"upstream", cause.is_upstream},
                         {"facts", ids(cause.facts)}});
     }
-    out.push_back({{"kind", flow.kind},
+    out.push_back({{"kind", name_of(flow.kind)},
                    {"from", flow.from},
                    {"to", flow.to},
                    {"unit", flow.unit},

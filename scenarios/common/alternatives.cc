@@ -178,7 +178,8 @@ class AlternativeList {
     // "mode" and "retries" are also ordinary words.
     if (setting.name.size() > 8 && has_text(symptom_.cause + " " + symptom_.why, setting.name))
       return Rank::quoted;
-    const bool harms_data = symptom_.kind != "outage" && symptom_.kind != "violation";
+    const bool harms_data =
+        symptom_.kind != report::HarmKind::outage && symptom_.kind != report::HarmKind::violation;
     if (harms_data && std::ranges::any_of(decisive, [&setting](const auto& each) {
           return setting.name.ends_with(each.name);
         }))

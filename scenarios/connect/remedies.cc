@@ -113,7 +113,7 @@ class ConnectRemedies {
     const bool is_named = is({excuses::no_socket_timeout});
     const auto url = connector.settings.value("connection.url");
     if (url.empty() || url.find("socketTimeout") != std::string::npos ||
-        !(is_named || is({causes::run_ended}) || symptom_.kind == "violation"))
+        !(is_named || is({causes::run_ended}) || symptom_.kind == report::HarmKind::violation))
       return;
     // pgjdbc counts seconds.
     const auto* timeout =
@@ -170,14 +170,14 @@ class ConnectRemedies {
     const auto delivery = connect::delivery_of(connector_of(sink).config);
     using Identity = connect::SinkDelivery::Identity;
     auto& remedy = next("The sink is approximated: confirm this in its documentation.");
-    if (symptom_.kind == "duplicates" && symptom_.stage == "sink" &&
-        delivery.identity == Identity::none) {
+    if (symptom_.kind == report::HarmKind::duplicates &&
+        symptom_.stage == report::PipelineStage::sink && delivery.identity == Identity::none) {
       if (delivery.deduplicating.contains("rotate.schedule.interval.ms"))
         remedy.limit =
             "A partition's last records then stay unwritten until there are flush.size of them.";
       for (const auto& [name, value] : delivery.deduplicating) sink.set(remedy, name, value);
-    } else if (symptom_.kind == "divergence" && delivery.identity == Identity::key &&
-               !delivery.delete_setting.empty() &&
+    } else if (symptom_.kind == report::HarmKind::divergence &&
+               delivery.identity == Identity::key && !delivery.delete_setting.empty() &&
                is({excuses::dropped_delete, excuses::source_filter, excuses::sink_filter})) {
       sink.set(remedy, delivery.delete_setting, delivery.delete_value);
       for (const auto& each : connectors_) keep_tombstones(remedy, each);
@@ -186,8 +186,9 @@ class ConnectRemedies {
 
   void fix_sink(const Section& sink) {
     const std::string key = connector_of(sink).description().key_prefix;
-    const bool repeats = symptom_.kind == "duplicates" &&
-                         (symptom_.stage == "copy" || symptom_.stage == "sink" ||
+    const bool repeats = symptom_.kind == report::HarmKind::duplicates &&
+                         (symptom_.stage == report::PipelineStage::copy ||
+                          symptom_.stage == report::PipelineStage::sink ||
                           is({excuses::at_least_once, excuses::update_only, excuses::row_per_update,
                               excuses::unordered_versions}));
     const bool has_wrong_key = is({causes::sink_key});
@@ -201,7 +202,8 @@ class ConnectRemedies {
       }
     }
     if (is({excuses::dropped_delete, causes::no_deletes, causes::no_tombstone}) ||
-        (symptom_.kind == "divergence" && is({excuses::source_filter, excuses::sink_filter}))) {
+        (symptom_.kind == report::HarmKind::divergence &&
+         is({excuses::source_filter, excuses::sink_filter}))) {
       auto& remedy = next();
       sink.set(remedy, "delete.enabled", "true");
       sink.set(remedy, key + "mode", "record_key");

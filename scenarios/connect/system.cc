@@ -114,7 +114,7 @@ const char* connect_explanation(const Symptom& symptom) {
     return remedies::make_idempotent;
   if (remedies::has_cause(symptom, {excuses::unseen_delete, causes::polling_source}))
     return "No setting lets a polling query see deletes. Use soft deletes, or log-based CDC.";
-  if (symptom.kind == "loss" &&
+  if (symptom.kind == report::HarmKind::loss &&
       remedies::has_cause(symptom, {excuses::unseen_update, excuses::late_id}))
     return "Poll a timestamp column, with timestamp.delay.interval.ms above your longest "
            "transaction, or use log-based CDC.";

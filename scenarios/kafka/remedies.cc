@@ -52,7 +52,7 @@ class KafkaRemedies {
         cluster_(sections(document, "cluster").front()) {}
 
   std::vector<Remedy> all() && {
-    const bool is_internal = symptom_.kind == "internal-loss";
+    const bool is_internal = symptom_.kind == report::HarmKind::internal_loss;
     if (is({excuses::acks_1, causes::acks_0}))
       for (const auto& each : clients("producer")) require_all_acks(next(), each);
     if (is({excuses::retry_without_idempotence, excuses::overtaking_retry})) enable_idempotence();
@@ -62,8 +62,9 @@ class KafkaRemedies {
     if (is_internal ||
         is({excuses::no_offsets_topic, causes::begins_at_earliest, causes::lost_offsets,
             causes::single_offsets_replica}) ||
-        (symptom_.kind == "outage" && is({excuses::unsynced_power_loss, excuses::lost_segment,
-                                          excuses::reused_epoch, excuses::lost_broker_disk})))
+        (symptom_.kind == report::HarmKind::outage &&
+         is({excuses::unsynced_power_loss, excuses::lost_segment, excuses::reused_epoch,
+             excuses::lost_broker_disk})))
       replicate_internal_topics(next(), 3);
     if (is({causes::one_in_sync, causes::begins_at_earliest, causes::lost_offsets}) ||
         (is_internal && is({excuses::unsynced_power_loss, excuses::lost_segment,
@@ -108,7 +109,8 @@ class KafkaRemedies {
       }
     }
     if (is({causes::early_commit, causes::auto_commit})) commit_after_processing();
-    if (symptom_.stage == "stream" && is({causes::at_least_once_commits})) process_exactly_once();
+    if (symptom_.stage == report::PipelineStage::stream && is({causes::at_least_once_commits}))
+      process_exactly_once();
     return std::move(remedies_);
   }
 
@@ -244,7 +246,7 @@ class KafkaRemedies {
       if (concerns(symptom_, "topic", topic.key("name")) && is_weaker(topic.value(name, wanted)))
         topic.set(remedy, name, wanted);
     }
-    if (symptom_.kind != "internal-loss") {
+    if (symptom_.kind != report::HarmKind::internal_loss) {
       visit_topic_creation(name, [&](const Section& connector, const std::string& key) {
         if (is_weaker(connector.value(key))) connector.set(remedy, key, wanted);
       });

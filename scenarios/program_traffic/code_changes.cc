@@ -76,7 +76,7 @@ const char* code_change_for(const Symptom& symptom) {
     if (remedies::has_cause(symptom, {change.cause})) return change.text;
   }
   if (!remedies::has_cause(symptom, {causes::application})) return nullptr;
-  return symptom.kind == "duplicates"
+  return symptom.kind == report::HarmKind::duplicates
              ? remedies::make_idempotent
              : "Look for a path on which the program takes an input and writes nothing, such as an "
                "error that is only logged, or a transaction that is aborted and not repeated.";

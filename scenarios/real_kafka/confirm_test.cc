@@ -185,7 +185,7 @@ restart = { node = "broker-1" }
 
   const auto synced = read(text, {.sets = {"topic.0.properties/flush.messages=1"}});
   const auto other = confirm(lossy, OtherSettings(synced.document), {.jobs = 2});
-  EXPECT_EQ(other->result, not_reproduced);
+  EXPECT_EQ(other->result, confirm::RealVerdict::not_reproduced);
   EXPECT_EQ(other->runs.size(), 3U);
 }
 
@@ -229,47 +229,56 @@ forbid = ")" + harm + "\"\n"),
 }
 
 const std::string flow = "producers -> topic orders";
-const Symptom acks_1{.kind = "loss", .stage = "produce", .where = flow, .entry = "kafka.acks-1"};
+const Symptom acks_1{.kind = report::HarmKind::loss,
+                     .stage = report::PipelineStage::produce,
+                     .where = flow,
+                     .entry = "kafka.acks-1"};
 
 Confirmation judged(std::vector<Symptom> of_model, std::vector<Symptom> of_real,
                     const std::string& doubt = "", std::vector<std::string> dropped_faults = {}) {
-  Confirmation all{
-      .dropped_faults = std::move(dropped_faults),
-      .model = {.harms = std::move(of_model)},
-      .runs = {{.doubt = doubt, .flows = {{"produce", flow, 9}}, .harms = std::move(of_real)}}};
+  Confirmation all{.dropped_faults = std::move(dropped_faults),
+                   .model = {.harms = std::move(of_model)},
+                   .runs = {{.doubt = doubt,
+                             .flows = {{report::PipelineStage::produce, flow, 9}},
+                             .harms = std::move(of_real)}}};
   judge(all, real_kafka(), Value(), {});
   return all;
 }
 
 TEST(Confirmation, TakesNoOtherHarmCauseOrFlowForAMatch) {
-  EXPECT_EQ(judged({acks_1}, {acks_1}).result, confirmed);
-  EXPECT_EQ(judged({acks_1}, {}).result, not_reproduced);
-  for (auto Symptom::*field : {&Symptom::kind, &Symptom::entry, &Symptom::where}) {
-    auto other = acks_1;
-    other.*field = "other";
+  EXPECT_EQ(judged({acks_1}, {acks_1}).result, confirm::RealVerdict::confirmed);
+  EXPECT_EQ(judged({acks_1}, {}).result, confirm::RealVerdict::not_reproduced);
+  std::array others{acks_1, acks_1, acks_1};
+  others[0].kind = report::HarmKind::duplicates;
+  others[1].entry = "other";
+  others[2].where = "other";
+  for (const auto& other : others) {
     const auto all = judged({acks_1}, {other});
-    EXPECT_EQ(all.findings.front().result, not_reproduced);
-    EXPECT_EQ(all.result, field == &Symptom::entry ? not_reproduced : real_only);
+    EXPECT_EQ(all.findings.front().result, confirm::RealVerdict::not_reproduced);
+    EXPECT_EQ(all.result, other.entry != acks_1.entry ? confirm::RealVerdict::not_reproduced
+                                                      : confirm::RealVerdict::real_only);
     EXPECT_EQ(all.findings.back().reason, "only the real code shows it");
   }
 }
 
 TEST(Confirmation, NeitherConfirmsNorDeniesACauseThatOnlyAModelShows) {
-  const Symptom expired{
-      .kind = "duplicates", .stage = "consume", .where = flow, .entry = "kafka.expired-offset"};
+  const Symptom expired{.kind = report::HarmKind::duplicates,
+                        .stage = report::PipelineStage::consume,
+                        .where = flow,
+                        .entry = "kafka.expired-offset"};
   auto seen = expired;
   seen.entry = "kafka.begins-at-earliest";
 
   const auto all = judged({expired}, {seen});
-  EXPECT_EQ(all.result, unconfirmable);
+  EXPECT_EQ(all.result, confirm::RealVerdict::unconfirmable);
   EXPECT_EQ(all.findings.size(), 1U);
-  EXPECT_EQ(judged({seen}, {expired}).result, real_only);
+  EXPECT_EQ(judged({seen}, {expired}).result, confirm::RealVerdict::real_only);
 }
 
 TEST(Confirmation, OfAHarmlessRunNeedsAHarmlessRealRun) {
-  EXPECT_EQ(judged({}, {}).result, confirmed);
-  EXPECT_EQ(judged({}, {acks_1}).result, real_only);
-  EXPECT_EQ(judged({}, {}, "it never became ready").result, unconfirmable);
+  EXPECT_EQ(judged({}, {}).result, confirm::RealVerdict::confirmed);
+  EXPECT_EQ(judged({}, {acks_1}).result, confirm::RealVerdict::real_only);
+  EXPECT_EQ(judged({}, {}, "it never became ready").result, confirm::RealVerdict::unconfirmable);
 }
 
 TEST(Confirmation, IsNeverConfirmedBesideAHarmOfTheRealCodeOnly) {
@@ -277,25 +286,26 @@ TEST(Confirmation, IsNeverConfirmedBesideAHarmOfTheRealCodeOnly) {
   unexplained.entry.clear();
 
   const auto all = judged({acks_1}, {acks_1, unexplained});
-  EXPECT_EQ(all.result, real_only);
-  EXPECT_EQ(all.findings.front().result, confirmed);
+  EXPECT_EQ(all.result, confirm::RealVerdict::real_only);
+  EXPECT_EQ(all.findings.front().result, confirm::RealVerdict::confirmed);
   EXPECT_EQ(all.findings.front().component, "brokers");
 }
 
 TEST(Confirmation, NeedsARealRunWithAVerdict) {
   const auto all = judged({acks_1}, {acks_1}, "a transaction is open");
-  EXPECT_EQ(all.result, unconfirmable);
-  EXPECT_EQ(all.findings.front().evidence, was_seen);
+  EXPECT_EQ(all.result, confirm::RealVerdict::unconfirmable);
+  EXPECT_EQ(all.findings.front().evidence, confirm::RealEvidence::seen);
 }
 
 TEST(Confirmation, TakesPendingRecordsForNoEvidence) {
   for (auto all : {judged({acks_1}, {}), judged({}, {})}) {
     all.runs.front().flows.front().pending = 1;
     judge(all, real_kafka(), Value(), {});
-    EXPECT_EQ(all.result, unconfirmable);
-    for (const auto& finding : all.findings) EXPECT_EQ(finding.evidence, not_looked_for);
+    EXPECT_EQ(all.result, confirm::RealVerdict::unconfirmable);
+    for (const auto& finding : all.findings)
+      EXPECT_EQ(finding.evidence, confirm::RealEvidence::not_looked_for);
   }
-  EXPECT_EQ(judged({acks_1}, {}).findings.front().evidence, was_absent);
+  EXPECT_EQ(judged({acks_1}, {}).findings.front().evidence, confirm::RealEvidence::absent);
 }
 
 TEST(Confirmation, SaysWhyAnAbsentHarmProvesNothing) {
@@ -304,7 +314,7 @@ TEST(Confirmation, SaysWhyAnAbsentHarmProvesNothing) {
   auto of_connect = acks_1;
   of_connect.entry = "jdbc.skipped-row";
   const auto modelled = judged({of_connect}, {of_connect});
-  EXPECT_EQ(modelled.result, unconfirmable);
+  EXPECT_EQ(modelled.result, confirm::RealVerdict::unconfirmable);
   EXPECT_PRED2(has, modelled.reason, "stays a model");
 }
 

@@ -39,10 +39,13 @@ bool is_decided_by_client(std::string_view entry) {
 
 /// Whose Kafka client moves the harmed data.
 const char* client_of(const Symptom& harm) {
-  if (harm.stage == "capture" || harm.stage == "copy" || harm.stage == "sink" ||
-      report::connector_of_link(harm.where))
+  if (harm.stage == report::PipelineStage::capture || harm.stage == report::PipelineStage::copy ||
+      harm.stage == report::PipelineStage::sink || report::connector_of_link(harm.where))
     return "Connect";
-  return harm.stage == "leads-to" || harm.stage == "outside" ? "application" : "clients";
+  return harm.stage == report::PipelineStage::leads_to ||
+                 harm.stage == report::PipelineStage::outside
+             ? "application"
+             : "clients";
 }
 
 // A `leads-to` does not say whose code it checks.
@@ -80,29 +83,31 @@ std::string component_of(const Symptom& harm) {
                                                                {"job.", "application"},
                                                                {"http.", "application"},
                                                                {"program", "program"}});
-  if (harm.stage == "commit" || harm.stage == "replicate" || harm.where == report::failed_statement)
+  if (harm.stage == report::PipelineStage::commit ||
+      harm.stage == report::PipelineStage::replicate || harm.where == report::failed_statement)
     return "database";
   for (const auto& [prefix, component] : systems) {
     if (harm.entry.starts_with(prefix)) return component;
   }
   if (is_decided_by_client(harm.entry) || harm.entry == report::dead_link_checker)
     return client_of(harm);
-  if (harm.entry.starts_with("kafka.") || harm.stage == "produce") return "brokers";
-  return harm.stage == "leads-to" ? "application" : "unknown";
+  if (harm.entry.starts_with("kafka.") || harm.stage == report::PipelineStage::produce)
+    return "brokers";
+  return harm.stage == report::PipelineStage::leads_to ? "application" : "unknown";
 }
 
 std::string why_unobservable(const Value& document, const Symptom& harm) {
-  constexpr auto followed = std::to_array<std::string_view>(
-      {"produce", "consume", "commit", "capture", "copy", "leads-to", "availability"});
+  using enum report::PipelineStage;
+  constexpr std::array followed{produce, consume, commit, capture, copy, leads_to, availability};
   const auto component = component_of(harm);
   if (component != "unknown" && !is_real_component(document, component))
     return format("its cause is in a part that stays a model: {}", component);
-  if (harm.stage == "checkers")
+  if (harm.stage == report::PipelineStage::checkers)
     return component == "program" || harm.entry == report::dead_link_checker
                ? ""
                : "only a checker of the models' inner state sees it";
   if (!contains(followed, harm.stage))
-    return format("flows of the kind \"{}\" are not followed on real servers", harm.stage);
+    return format("flows of the kind \"{}\" are not followed on real servers", name_of(harm.stage));
   return component == "unknown" ? "its cause is not known, and may be in a part that stays a model"
                                 : "";
 }

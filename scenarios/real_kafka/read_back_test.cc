@@ -67,7 +67,7 @@ properties = "{}"
     Causes all;
     for (const auto& flow : played.report.flows) {
       for (const auto& cause : flow.causes) {
-        if (flow.kind == kind && !cause.is_upstream)
+        if (name_of(flow.kind) == kind && !cause.is_upstream)
           all[format("{}: {}", report::name_of(cause.harm), cause.entry)] += cause.count;
       }
     }

@@ -179,8 +179,9 @@ const char* service_explanation(const Symptom& symptom) {
   if (remedies::has_cause(symptom, {causes::repeated_attempt}))
     return "No setting cures this. Put the handler's steps into one transaction, or make its "
            "writes idempotent.";
-  if (symptom.kind == "loss" && remedies::has_cause(symptom, {causes::application}) &&
-      symptom.where.starts_with("table ") && !remedies::scoped_names(symptom, "topic").empty())
+  if (symptom.kind == report::HarmKind::loss &&
+      remedies::has_cause(symptom, {causes::application}) && symptom.where.starts_with("table ") &&
+      !remedies::scoped_names(symptom, "topic").empty())
     return "No setting makes a commit and a send atomic. Use an outbox: write the event in the "
            "row's transaction, and let a relay send it.";
   if (remedies::has_cause(symptom, {excuses::no_lock}))

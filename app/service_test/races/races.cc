@@ -250,11 +250,11 @@ class RaceAttack {
     for (const auto& hold : holds) trials.push_back(held(trial, hold, hold.at - start + 1ms));
     const auto where = copies == 1 ? "on one copy" : "on two copies";
     const auto runs = log_.bench.run(trials, format("races of {}, {}", pair.title, where));
-    FaultOutcome worst{"", "ok"};
+    FaultOutcome worst;
     for (std::size_t at = 0; at < runs.size(); ++at) {
       note_overlap(holds[at], runs[at].observation);
       auto outcome = judge(pair, own, holds[at], trials[at], runs[at], copies);
-      if (worst.finding == 0 && outcome.outcome != "ok") worst = std::move(outcome);
+      if (worst.finding == 0 && outcome.outcome != AttackResult::ok) worst = std::move(outcome);
     }
     worst.fault = format("{}, {}: the first waits at {}", pair.title, where,
                          report::counted(std::ssize(holds), "point"));
@@ -302,7 +302,7 @@ class RaceAttack {
         harmful_.insert(hold.step.program + hold.what());
         if (copies == 1) {
           leave_out(format("where {}, which alone changes the outcome", waits), control);
-          return {waits, "other outcome"};
+          return {waits, AttackResult::other_outcome};
         }
         return log_.record(
             control, attempt_of(alone, control.observation, waits + ", while another copy runs",

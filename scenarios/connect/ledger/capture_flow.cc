@@ -206,7 +206,7 @@ Outcome Capture::waiting() const {
 
 report::Flow Capture::flow(bool is_compared) const {
   const bool is_query = table_ == connect::own_query;
-  report::Flow flow{.kind = "capture",
+  report::Flow flow{.kind = report::PipelineStage::capture,
                     .from = is_query ? "query of " + source_->placed.name : "table " + name(),
                     .to = topic_ ? "topic " + *topic_ : "topics of " + source_->placed.name,
                     .unit = "committed row change",

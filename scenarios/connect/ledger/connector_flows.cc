@@ -97,13 +97,13 @@ std::vector<report::Flow> idle_flows(const Connectors& connectors, const Topics&
     };
     // For a [[connector]] the result's coverage says this.
     if (placed.is_generic_sink() && !contains(planned, name))
-      flows.push_back({.kind = "sink",
+      flows.push_back({.kind = report::PipelineStage::sink,
                        .from = report::sink_link(name),
                        .to = "its target",
                        .not_checked = connect::delivery_of(placed.config).text()});
     if (connector.is_removed) continue;
     if (!placed.is_source() && std::ranges::none_of(topics.partitions(), is_read)) {
-      flows.push_back({.kind = "sink",
+      flows.push_back({.kind = report::PipelineStage::sink,
                        .from = "topics " + placed.value("topics") + placed.value("topics.regex"),
                        .to = report::sink_link(name),
                        .not_checked = "no matching topic has a record"});
@@ -116,7 +116,7 @@ std::vector<report::Flow> idle_flows(const Connectors& connectors, const Topics&
         if (has_scope && key.ends_with("list") && !value.empty())
           wanted += format("{}{}={}", wanted.empty() ? "" : " and ", key, value);
       }
-      flows.push_back({.kind = "capture",
+      flows.push_back({.kind = report::PipelineStage::capture,
                        .from = report::source_link(name),
                        .to = "its topics",
                        .not_checked = format("the source {} captures no table{}", name,

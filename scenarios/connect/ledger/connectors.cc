@@ -428,7 +428,7 @@ RowRead* Connectors::take_open(sim::EventId read) {
 }
 
 TopicReader& Connectors::reader_of(const Connector& sink, const std::string& topic) {
-  auto& reader = readers_.add({.kind = "sink",
+  auto& reader = readers_.add({.kind = report::PipelineStage::sink,
                                .to = report::sink_link(sink.placed.name),
                                .group = sink.group(),
                                .topic = topic});

@@ -14,6 +14,7 @@
 #include "scenarios/connect/postgres_excuses.h"
 #include "scenarios/connect/views/row_images.h"
 #include "scenarios/connect/views/wal_capture.h"
+#include "scenarios/kafka/excuses.h"
 #include "sim/base/contains.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
@@ -112,7 +113,7 @@ class Comparison {
 
   ComparedTables result() && {
     report::Flow flow{
-        .kind = "copy",
+        .kind = report::PipelineStage::copy,
         .from = capture_.table() == connect::own_query ? "query of " + source_.placed.name
                                                        : "table " + capture_.name(),
         .to = "table " + route_.table,

@@ -392,7 +392,7 @@ std::pair<std::int64_t, std::int64_t> Server::logged_rows(const std::string& gti
 
 report::Flow Server::commit_flow() const {
   auto flow = flow_;
-  flow.kind = "commit";
+  flow.kind = report::PipelineStage::commit;
   flow.from = "clients";
   flow.to = name_;
   flow.unit = "committed row change";

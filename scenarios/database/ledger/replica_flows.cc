@@ -60,7 +60,7 @@ void ReplicaFlows::promote(const std::string& replica, const std::string& positi
   const auto* primary = databases_.find(primaries_.extract(replica).mapped());
   if (primary == nullptr) return;
   const auto [rows, missing] = primary->logged_rows(position);
-  report::Flow flow{.kind = "replicate",
+  report::Flow flow{.kind = report::PipelineStage::replicate,
                     .from = primary->name(),
                     .to = replica + " (promoted)",
                     .unit = "committed row change",
@@ -91,8 +91,10 @@ std::vector<report::Flow> ReplicaFlows::flows(bool has_settled) const {
 
 report::Flow ReplicaFlows::compare(const Server& primary, const Server& replica,
                                    bool has_settled) const {
-  report::Flow flow{
-      .kind = "replicate", .from = primary.name(), .to = replica.name(), .unit = "row"};
+  report::Flow flow{.kind = report::PipelineStage::replicate,
+                    .from = primary.name(),
+                    .to = replica.name(),
+                    .unit = "row"};
   for (const auto& name : primary.table_names()) flow.scopes.push_back(report::table_scope(name));
   if (!primary.engine() || !replica.engine()) {
     flow.not_checked = (primary.engine() ? replica : primary).name() + " is down";

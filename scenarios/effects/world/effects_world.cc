@@ -185,7 +185,7 @@ class EffectsWorld : public World {
       if (input.is_checked()) flows.push_back(flow_of(input, has_settled && is_certain));
       for (const auto& effect : input.effects) {
         if (effect.is_ignored() && effect.gap != Gap::none)
-          flows.push_back({.kind = "outside",
+          flows.push_back({.kind = report::PipelineStage::outside,
                            .from = input.title(),
                            .to = report::place_text(effect.place),
                            .unit = "input",
@@ -197,8 +197,10 @@ class EffectsWorld : public World {
 
  private:
   report::Flow flow_of(const Input& input, bool has_settled) const {
-    report::Flow flow{
-        .kind = "leads-to", .from = input.title(), .to = "its effects", .unit = "input"};
+    report::Flow flow{.kind = report::PipelineStage::leads_to,
+                      .from = input.title(),
+                      .to = "its effects",
+                      .unit = "input"};
     if (!input.sample.topic.empty()) flow.scopes.push_back(report::topic_scope(input.sample.topic));
     for (const auto& effect : input.effects) {
       const auto& [kind, name] = effect.place;

@@ -76,7 +76,7 @@ void TopicReader::set_position(const PartitionRecords& records,
   progress.jumps.push_back(std::move(jump));
   progress.owners.seek({topics_->node(), fact.client});
   // A Streams task that starts again within its assignment resets its position itself.
-  if (options_.kind != "stream") progress.positioned.insert(topics_->node());
+  if (options_.kind != report::PipelineStage::stream) progress.positioned.insert(topics_->node());
   progress.position = fact.offset.value();
   progress.last_read = topics_->now();
   progress.uncommitted.erase(topics_->node());

@@ -20,8 +20,8 @@ namespace logquake::scenario::ledger {
 class TopicReader : public ReaderView {
  public:
   struct Options {
-    std::string kind;  // of its flow: "consume"
-    std::string to;    // "group billing"
+    report::PipelineStage kind{};  // of its flow
+    std::string to;                // "group billing"
     std::string group;
     std::string topic;
     /// The setting by which it may commit what it has not processed; empty where there is none.

@@ -19,7 +19,7 @@ using Item = LeadsToItems::Item;
 class Matching {
  public:
   Matching(const LeadsTo& leads, const LeadsToSources& sources) : leads_(leads), sources_(sources) {
-    result_.flow = {.kind = std::string(leads_to_name),
+    result_.flow = {.kind = report::PipelineStage::leads_to,
                     .from = leads.from_text(),
                     .to = leads.to_text(),
                     .unit = leads.from.is_http    ? "successful request"

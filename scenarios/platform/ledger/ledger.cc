@@ -150,8 +150,9 @@ Ledger::Ledger(sim::Simulation& simulation, const KafkaPlan& plan,
     if (!link.consumption) continue;
     const auto& [commits_early, is_awaited, is_transactional, reads_committed] = *link.consumption;
     for (const auto& read : link.reads) {
-      auto& reader = readers_.add({"consume", link.title, link.consumers.front().group,
-                                   read.store.name, commits_early, is_awaited});
+      auto& reader =
+          readers_.add({report::PipelineStage::consume, link.title, link.consumers.front().group,
+                        read.store.name, commits_early, is_awaited});
       reader.is_transactional = is_transactional;
       reader.reads_committed = reads_committed;
     }
@@ -215,7 +216,8 @@ bool Ledger::has_pending_items() {
     return cause.harm == report::Harm::outage && !cause.is_upstream;
   };
   for (const auto& flow : flows(true)) {
-    if (flow.kind == "outside" || flow.kind == "leads-to" ||
+    if (flow.kind == report::PipelineStage::outside ||
+        flow.kind == report::PipelineStage::leads_to ||
         std::ranges::none_of(flow.causes, is_awaited))
       continue;
     next_count_ = simulation_.now() + (count_interval_ *= 2);
@@ -237,7 +239,7 @@ bool Ledger::is_in_flight() {
   if (now - *first_look_ > patience) return false;
   if (now < next_look_) return true;
   const auto is_copying = [](const report::Flow& flow) {
-    return flow.pending > 0 && flow.kind != "outside";
+    return flow.pending > 0 && flow.kind != report::PipelineStage::outside;
   };
   if (std::ranges::none_of(flows(true), is_copying)) return false;
   next_look_ = now + 1s;
@@ -277,9 +279,10 @@ std::vector<report::Flow> Ledger::flows(bool has_settled) {
   for (const auto& reader : readers_.all()) {
     if (reader.is_hidden) continue;
     const auto& options = reader.options();
-    const auto obstacle = outside_ != nullptr      ? std::nullopt
-                          : options.kind == "sink" ? obstacles_->of_sink_lag(options.topic)
-                                                   : obstacles_->of_group(options.group);
+    const auto obstacle = outside_ != nullptr ? std::nullopt
+                          : options.kind == report::PipelineStage::sink
+                              ? obstacles_->of_sink_lag(options.topic)
+                              : obstacles_->of_group(options.group);
     auto flow = reader.flow(fates, has_settled, simulation_.now(), obstacle ? obstacle->why : "");
     all.push_back(std::move(flow));
   }
@@ -307,7 +310,7 @@ std::vector<report::Timing> Ledger::timings(const std::vector<report::Flow>& las
   auto all = topics_.timings(now);
   for (const auto& reader : readers_.all()) {
     // A copy's flow stands for its sink's, but is not timed where the source runs its own query.
-    if (!reader.is_hidden || reader.options().kind == "sink")
+    if (!reader.is_hidden || reader.options().kind == report::PipelineStage::sink)
       all.push_back(reader.timing(last_flows, now));
   }
   // The rows of real connectors are read back at the end, so they have no times.
@@ -340,7 +343,7 @@ std::vector<report::Flow> Ledger::produce_flows(const std::vector<RecordFates>& 
   }
   std::vector<report::Flow> flows;
   for (auto& [topic, flow] : by_topic) {
-    flow.kind = "produce";
+    flow.kind = report::PipelineStage::produce;
     flow.from = "producers";
     flow.to = "topic " + topic;
     flow.unit = "acknowledged record";
@@ -358,7 +361,7 @@ std::vector<report::Flow> Ledger::real_group_flows(const std::vector<RecordFates
     std::set<std::string> topics;
     for (const auto& [id, offset] : offsets) topics.insert(fates[id].records().topic);
     for (const auto& topic : topics) {
-      report::Flow flow{.kind = "outside",
+      report::Flow flow{.kind = report::PipelineStage::outside,
                         .from = "topic " + topic,
                         .to = format("offsets of group {}", group),
                         .unit = "acknowledged record",

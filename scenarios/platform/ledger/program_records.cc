@@ -172,7 +172,7 @@ std::vector<report::Flow> ProgramRecords::flows(const std::vector<RecordFates>& 
   }
   std::vector<report::Flow> all;
   for (const auto& [topic, program] : ends) {
-    report::Flow flow{.kind = "outside",
+    report::Flow flow{.kind = report::PipelineStage::outside,
                       .from = "topic " + topic,
                       .to = "program " + program,
                       .unit = "acknowledged record",

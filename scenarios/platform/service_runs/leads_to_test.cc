@@ -119,7 +119,7 @@ TEST(LeadsTo, FollowsATableIntoATopic) {
                    "to = \"cdc.shop.items\"\nmatch = \"id:key.payload.id\"\ntimes = \"once\"\n");
 
   EXPECT_EQ(run.trouble(), "");
-  EXPECT_EQ(run.report.flows.at(0).kind, "leads-to");
+  EXPECT_EQ(run.report.flows.at(0).kind, report::PipelineStage::leads_to);
   EXPECT_EQ(run.report.flows.at(0).delivered, 10);
 }
 

@@ -276,7 +276,8 @@ std::vector<std::string> KafkaWorld::idle() const {
   // table is the reason for its idle sink.
   auto lines = stores_.idle();
   for (auto& flow : ledger_->idle_connectors()) {
-    if (flow.kind == "capture" && (!plan_.is_served || ledger_->has_programs()))
+    if (flow.kind == report::PipelineStage::capture &&
+        (!plan_.is_served || ledger_->has_programs()))
       lines.push_back(std::move(flow.not_checked));
   }
   std::ranges::move(idle_parts({.plan = plan_,

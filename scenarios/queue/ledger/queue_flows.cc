@@ -122,7 +122,7 @@ void QueueFlows::recover(const queue::QueueRecovered& recovered, const sim::Trac
 std::vector<report::Flow> QueueFlows::flows(bool has_settled) const {
   std::vector<report::Flow> flows;
   for (const auto& [queue, copies] : queues_) {
-    report::Flow flow{"queue",
+    report::Flow flow{report::PipelineStage::queue,
                       "queue " + queue,
                       "its consumers",
                       "confirmed message",
@@ -142,9 +142,10 @@ std::vector<report::Flow> QueueFlows::flows(bool has_settled) const {
     if (!message.is_confirmed || message.is_returned) continue;
     const auto name =
         message.exchange.empty() ? "the default exchange" : "exchange " + message.exchange;
-    auto& flow =
-        exchanges.try_emplace(name, report::Flow{"route", name, "queues", "confirmed message"})
-            .first->second;
+    auto& flow = exchanges
+                     .try_emplace(name, report::Flow{report::PipelineStage::route, name, "queues",
+                                                     "confirmed message"})
+                     .first->second;
     ++flow.total;
     count(flow, route_of(body, message, has_settled));
   }

@@ -215,16 +215,19 @@ void ObservedConnectors::declare_gaps(std::vector<report::Flow>& flows) const {
   // A gap of the kind "outside" is listed, but leaves the verdict to the flow that spans it.
   for (auto& flow : flows) {
     const auto spans_it = [&flow](const report::Flow& other) {
-      return (other.kind == "copy" || other.kind == ledger::leads_to_name) &&
+      return (other.kind == report::PipelineStage::copy ||
+              other.kind == report::PipelineStage::leads_to) &&
              other.from == flow.from && other.not_checked.empty();
     };
-    if (flow.kind == "capture" && !flow.not_checked.empty() && std::ranges::any_of(flows, spans_it))
-      flow.kind = "outside";
+    if (flow.kind == report::PipelineStage::capture && !flow.not_checked.empty() &&
+        std::ranges::any_of(flows, spans_it))
+      flow.kind = report::PipelineStage::outside;
   }
   for (const auto& connector : planned_.declared) {
     const auto& name = connector.name;
     if (is_followed(name)) continue;
-    flows.push_back({.kind = plan_.leads_to.empty() ? "sink" : "outside",
+    flows.push_back({.kind = plan_.leads_to.empty() ? report::PipelineStage::sink
+                                                    : report::PipelineStage::outside,
                      .from = "connector " + name,
                      .to = "what it writes",
                      .unit = "record",

@@ -21,8 +21,10 @@ class ReadBackChecker : public Checker {
   void at_end(const Ending& ending, Findings& findings) override {
     std::int64_t records = 0;
     for (const auto& flow : link_->ledger->flows(true)) {
-      if (flow.kind != "produce" && flow.kind != "consume") continue;
-      records += flow.kind == "produce" ? flow.total - flow.pending : 0;
+      if (flow.kind != report::PipelineStage::produce &&
+          flow.kind != report::PipelineStage::consume)
+        continue;
+      records += flow.kind == report::PipelineStage::produce ? flow.total - flow.pending : 0;
       for (const auto& cause : flow.causes) {
         if (!cause.allowed_by.empty() || cause.is_upstream) continue;
         findings.violation(
@@ -77,7 +79,8 @@ std::vector<report::Flow> OutsideLedger::flows(bool has_settled) {
     const bool is_declared = link.kind == Link::Kind::program && !plan_.leads_to.empty();
     if ((link.kind != Link::Kind::program && link.kind != Link::Kind::application) || is_declared)
       continue;
-    all.push_back({.kind = plan_.leads_to.empty() ? "consume" : "outside",
+    all.push_back({.kind = plan_.leads_to.empty() ? report::PipelineStage::consume
+                                                  : report::PipelineStage::outside,
                    .from = link.title,
                    .to = "what it writes",
                    .unit = "record",

@@ -190,7 +190,7 @@ class RealWorld : public ServersWorld {
         std::ranges::any_of(consumers_.progress(), &Progress::is_processing);
     auto all = ledger_->flows(has_settled);
     all.push_back(
-        {.kind = "outside",
+        {.kind = report::PipelineStage::outside,
          .from = "the real servers",
          .to = "their inner state",
          .unit = "record",
@@ -385,10 +385,11 @@ class RealWorld : public ServersWorld {
     compared_at_ = seen_->end.read_at;
     for (const auto& flow : compared_) {
       for (const auto& cause : flow.causes) {
-        const bool may_change =
-            !cause.is_upstream && cause.harm != report::Harm::duplicates &&
-            cause.harm != report::Harm::filtering &&
-            (flow.kind == "capture" || flow.kind == "copy" || flow.kind == "leads-to");
+        const bool may_change = !cause.is_upstream && cause.harm != report::Harm::duplicates &&
+                                cause.harm != report::Harm::filtering &&
+                                (flow.kind == report::PipelineStage::capture ||
+                                 flow.kind == report::PipelineStage::copy ||
+                                 flow.kind == report::PipelineStage::leads_to);
         if (may_change && (cause.harm == report::Harm::outage || quiet < connector_silence))
           all.push_back({format("{} has {} that {} lacks", flow.from,
                                 report::counted(cause.count, flow.unit), flow.to),

@@ -50,9 +50,9 @@ ListenerFlows::ListenerFlows(const AppsPlan& plan, Readers& readers)
       const auto isolation = listener.consumer.find("isolation.level");
       for (const auto& node : service.nodes()) {
         for (const auto& topic : listener.topics) {
-          auto& reader =
-              readers.add({"listener", "service " + service.name, listener.group_on(node), topic,
-                           commits_early ? causes::auto_commit : causes::none});
+          auto& reader = readers.add({report::PipelineStage::listener, "service " + service.name,
+                                      listener.group_on(node), topic,
+                                      commits_early ? causes::auto_commit : causes::none});
           reader.is_transactional = service.is_transactional() && listener.only_sends;
           reader.reads_committed =
               isolation != listener.consumer.end() && isolation->second == "read_committed";

@@ -87,8 +87,8 @@ void StreamsFlows::set_topology(const std::string& application, const streams::T
     if (const auto* join = only_join_after(node, topology))
       join_sides_.at({application, join->name})
           .own_topics.insert(cluster_topic(application, topology, node));
-    auto& reader = readers_.add({"stream", "streams " + application, application,
-                                 cluster_topic(application, topology, node)});
+    auto& reader = readers_.add({report::PipelineStage::stream, "streams " + application,
+                                 application, cluster_topic(application, topology, node)});
     reader.is_transactional = is_exactly_once;
     reader.reads_committed = is_exactly_once;
     reader.is_hidden = false;
