@@ -127,6 +127,11 @@ logquake_test(program
     project_files_test.cc
     readme_test.cc
     reference_pages_test.cc
+    step_methods/cpp_source.cc
+    step_methods/java_source.cc
+    step_methods/methods.cc
+    step_methods/python_source.cc
+    step_methods/step_methods_test.cc
     swarm_coverage_test.cc
     ../harness/scenario/trial_kit.cc
   LIBRARIES logquake::advise logquake::cli logquake::config logquake::gossip_kit logquake::init logquake::lesson logquake::play logquake::services_kit logquake::zookeeper_scenarios nlohmann_json::nlohmann_json

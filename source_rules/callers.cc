@@ -167,7 +167,8 @@ Problems check_callers(const Sources& files) {
     reader.read();
     used.insert(reader.used().begin(), reader.used().end());
     add_macros(file.text, used);
-    if (!file.path.ends_with(".h")) continue;
+    // A generator writes a function for each row of its table, for users to call.
+    if (!file.path.ends_with(".h") || file.text.starts_with("// Generated ")) continue;
     for (const auto& [name, line, overrides] : reader.declared()) {
       if (!overrides) declared.emplace(name, Place{&file, line});
     }

@@ -165,7 +165,7 @@ Result<Scenario> scenario_of(const SharedRun& run, const Catalog& catalog) {
   auto stepped = scenario_in_memory(std::move(*document), catalog);
   if (!stepped) return stepped;
   Duration length{};
-  for (const auto& step : steps_of(stepped->document, *stepped->setup)) length += step.length;
+  for (const auto& step : stepped->steps) length += step.length;
   if (length > longest_played_run)
     return bad_link(format("the steps take longer than {} minutes", longest_played_run / 1min));
   return stepped;

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import logquake.Logquake;
 import logquake.ProgramException;
 import logquake.Scenario;
@@ -86,6 +88,23 @@ class ArtifactTest {
       assertEquals(List.of(), run.stateWithoutLogs().partitions().get("orders-0").replicas().get("broker-1").log());
       String fingerprint = run.finish().fingerprint();
       Files.write(Path.of("fingerprint.txt"), List.of(run.save(Path.of("a.toml"), false).name(), fingerprint));
+    }
+  }
+
+  @Test
+  void typedMethodsWriteTheirSteps() {
+    try (SteppedRun run = ORDERS.start()) {
+      assertTrue(run.produce("orders", 2).isDone());
+      assertTrue(run.oneWay("broker-1", SteppedRun.Flow.OUTBOUND, Duration.ofSeconds(1)).isDone());
+      assertTrue(run.split(List.of("broker-2", "broker-3"), Duration.ofSeconds(1)).isDone());
+      run.failRequests("Produce", new SteppedRun.FailRequestsOptions().error("NOT_ENOUGH_REPLICAS").share(0.5));
+      run.trying().restart("crashed");
+      run.setTopic("orders", Map.of("retention.ms", "600000"));
+      assertThrows(IllegalArgumentException.class, () -> run.kill("broker-9"));
+
+      List<String> steps = run.save(Path.of("typed.toml"), false).steps();
+      assertEquals("split side=broker-2 side=broker-3 for=1000000000ns", steps.get(2));
+      assertEquals("try restart crashed", steps.get(4));
     }
   }
 

@@ -44,9 +44,9 @@ RC_GTEST_PROP(Orders, NoRecordIsWrittenTwice, ()) {
 
 TEST(Orders, SurviveALeaderFailover) {
   SteppedRun run(orders());
-  run.step("produce orders key=a: hello");
-  run.step("kill leader-of:orders-0");
-  EXPECT_TRUE(run.step("wait isr of orders-0 = 2").is_done());
+  run.produce("orders", {.key = "a", .value = "hello"});
+  run.kill("leader-of:orders-0");
+  EXPECT_TRUE(run.wait("isr of orders-0 = 2").is_done());
   EXPECT_EQ(run.state().partitions.at("orders-0").high_watermark, 1);
   EXPECT_EQ(run.finish().verdict, logquake::report::Verdict::passed);
 }

@@ -22,6 +22,6 @@ TestOrders = Orders.TestCase
 def test_leader_failover() -> None:
     with SteppedRun("orders.toml") as run:
         assert run.produce("orders", "hello", key="a")
-        run.step("kill leader-of:orders-0")
+        run.kill("leader-of:orders-0")
         assert run.wait("isr of orders-0 = 2")
         assert run.state().partitions["orders-0"].high_watermark == 1

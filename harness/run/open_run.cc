@@ -140,7 +140,7 @@ class OneRun {
   }
 
   void play_steps() {
-    for (const auto& step : steps_of(scenario_.document, *scenario_.setup)) {
+    for (const auto& step : scenario_.steps) {
       if (!stage_->goes_on()) return;
       if (const auto played = player_->play(step); !played)
         run_.doubt(report::DoubtKind::not_checked, played.error().message);

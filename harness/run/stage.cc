@@ -48,10 +48,10 @@ Result<std::string> Stage::enter(const JournalEntry& entry) {
   if (entry.kind == JournalEntry::Kind::ends) cut_short_ = entry.text;
   if (!goes_on_ || entry.kind == JournalEntry::Kind::ends) return outcome;
   if (entry.kind == JournalEntry::Kind::fault) {
-    outcome = strike(entry.text);
-  } else {
-    visitors_->enter(entry);
+    const auto faults = faults_in_words(entry.text, *scenario_.setup, *scenario_.kit);
+    return faults ? inject(*faults) : faults.error();
   }
+  visitors_->enter(entry);
   run_to(now());
   return outcome;
 }
@@ -63,14 +63,19 @@ void Stage::play(const Journal& journal) {
   }
 }
 
-Result<std::string> Stage::strike(const std::string& words) {
-  const auto faults = faults_in_words(words, *scenario_.setup, *scenario_.kit);
-  if (!faults) return faults.error();
+Result<std::string> Stage::inject(const std::vector<sim::Fault>& faults) {
+  if (!goes_on_) return std::string();
+  auto outcome = add_to_plan(faults);
+  run_to(now());
+  return outcome;
+}
+
+Result<std::string> Stage::add_to_plan(const std::vector<sim::Fault>& faults) {
   misses_->clear();
   const int first_step = sim::next_number(plan_);
   auto& injector = simulation_.injector();
   const auto before = injector.struck().size();
-  for (const auto& fault : *faults) {
+  for (const auto& fault : faults) {
     plan_.steps.push_back({.when = sim::AtInstant{now()}, .what = fault});
     injector.strike_now(plan_.steps.back());
   }

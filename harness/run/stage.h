@@ -40,6 +40,8 @@ class Stage {
   /// Takes the entry now, whatever its instant. Of a fault it returns what struck, in sentences.
   /// Errors: invalid_argument for words that are no fault, not_found where it finds nobody.
   Result<std::string> enter(const JournalEntry& entry);
+  /// Injects the faults now, and returns their descriptions. Errors: not_found if one has no target.
+  Result<std::string> inject(const std::vector<sim::Fault>& faults);
   void play(const Journal& journal);
 
   bool goes_on() const { return goes_on_; }
@@ -55,7 +57,7 @@ class Stage {
   void set_findings(std::vector<const Findings*> findings) { findings_ = std::move(findings); }
 
  private:
-  Result<std::string> strike(const std::string& words);
+  Result<std::string> add_to_plan(const std::vector<sim::Fault>& faults);
 
   const Scenario& scenario_;
   sim::Simulation& simulation_;

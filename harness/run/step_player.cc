@@ -47,10 +47,10 @@ Result<StepPlayer::Running> StepPlayer::start(const Step& step) {
   }
   StepResult result;
   if (step.kind == Step::Kind::fault) {
-    const auto struck = stage_.enter({.kind = JournalEntry::Kind::fault, .text = step.words});
-    result.status = struck ? StepStatus::done : StepStatus::failed;
-    result.message = struck ? *struck : struck.error().message;
-    result.is_suspect = !struck;
+    const auto injected = stage_.inject(step.faults);
+    result.status = injected ? StepStatus::done : StepStatus::failed;
+    result.message = injected ? *injected : injected.error().message;
+    result.is_suspect = !injected;
   }
   if (step.kind == Step::Kind::work && clients_ != nullptr) clients_->set_working(true);
   return Running{std::make_shared<StepResult>(std::move(result)), [] { return false; }};
@@ -60,10 +60,10 @@ Result<StepPlayer::Running> StepPlayer::begin_wait(const Step& step) {
   constexpr Duration poll_interval = 100ms;  // chosen: the tables are slow to make
   std::map<std::string, std::string> nodes;
   for (const auto& target : stage_.scenario().setup->targets().nodes) nodes[target.node];
-  const auto condition = parse_condition(step.words, sight_of(stage_, nodes));
-  if (!condition) return condition.error();
+  if (const auto known = check_column(step.condition, sight_of(stage_, nodes)); !known)
+    return known.error();
   const auto result = std::make_shared<StepResult>();
-  const auto holds = [&stage = stage_, nodes, condition = *condition, result] {
+  const auto holds = [&stage = stage_, nodes, condition = step.condition, result] {
     const auto finding = condition.look_at(sight_of(stage, nodes));
     *result = {finding.holds ? StepStatus::done : StepStatus::failed, finding.found};
     result->is_suspect = !finding.holds;

@@ -79,19 +79,17 @@ Result<Condition> parse_condition(const std::string& text) {
   return condition;
 }
 
-Result<Condition> parse_condition(const std::string& text, const Sight& sight) {
-  auto condition = parse_condition(text);
-  if (!condition) return condition;
+Status check_column(const Condition& condition, const Sight& sight) {
   std::vector<std::string> columns;
   for (const auto& table : sight) {
     for (std::size_t at = 1; at < table.columns.size(); ++at) {
       if (!contains(columns, table.columns[at])) columns.push_back(table.columns[at]);
     }
   }
-  if (!contains(columns, condition->column))
-    return bad_condition(format("unknown column \"{}\"{}", condition->column,
-                                suggestion(condition->column, columns)));
-  return condition;
+  if (!contains(columns, condition.column))
+    return bad_condition(
+        format("unknown column \"{}\"{}", condition.column, suggestion(condition.column, columns)));
+  return {};
 }
 
 }  // namespace logquake::scenario

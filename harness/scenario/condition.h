@@ -25,10 +25,9 @@ struct Condition {
   Finding look_at(const Sight& sight) const;
 };
 
-/// COLUMN of ROW SIGN VALUE [within DURATION]; the column is one of `sight`. Errors:
-/// invalid_argument.
-Result<Condition> parse_condition(const std::string& text, const Sight& sight);
-/// The same with any column.
+/// Reads COLUMN of ROW SIGN VALUE [within DURATION]. Errors: invalid_argument.
 Result<Condition> parse_condition(const std::string& text);
+/// Errors: invalid_argument if no table of `sight` has the condition's column.
+Status check_column(const Condition& condition, const Sight& sight);
 
 }  // namespace logquake::scenario

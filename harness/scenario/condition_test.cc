@@ -11,9 +11,7 @@ Sight sight() {
            {{{"t-0", "broker-3", "broker-3, broker-1", "12"}}, {{"t-1", "none", "", "0"}}}}};
 }
 
-bool holds(const std::string& text) {
-  return parse_condition(text, sight()).value().look_at(sight()).holds;
-}
+bool holds(const std::string& text) { return parse_condition(text).value().look_at(sight()).holds; }
 
 TEST(Condition, ComparesNumbersNamesAndHowManyThereAre) {
   for (const auto* text : {"isr of t-0 = 2", "ISR of t-0==2", "isr of t-0 < 3", "end of t-0 >= 12",
@@ -28,8 +26,10 @@ TEST(Condition, ComparesNumbersNamesAndHowManyThereAre) {
 TEST(Condition, RefusesWhatSaysNothing) {
   for (const auto* text :
        {"", "isr", "isr of t-0", "isr of t-0 =", "isr t-0 = 3", "isr of t-0 => 3", "irs of t-0 = 3",
-        "leader of t-0 > broker-1", "isr of t-0 = 3 within soon"})
-    EXPECT_FALSE(parse_condition(text, sight()).ok()) << text;
+        "leader of t-0 > broker-1", "isr of t-0 = 3 within soon"}) {
+    const auto condition = parse_condition(text);
+    EXPECT_FALSE(condition && check_column(*condition, sight())) << text;
+  }
 }
 
 }  // namespace

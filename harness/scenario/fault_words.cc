@@ -17,14 +17,6 @@ namespace logquake::scenario {
 namespace fault_words {
 namespace {
 
-constexpr std::array<std::pair<std::string_view, std::string_view>, 5> short_names{{
-    {"cut", "silent_drop"},  // in both directions
-    {"kill", "process_crash"},
-    {"power-off", "power_loss"},
-    {"start", "restart"},
-    {"heal", "heal_all"},
-}};
-
 std::string with(char sign, std::string text) {
   std::replace_if(
       text.begin(), text.end(), [](char c) { return c == '-' || c == '_'; }, sign);
@@ -100,10 +92,13 @@ Result<Value> table_of(const std::vector<std::string>& words, const std::vector<
 
 Error unknown_verb(const std::string& verb, std::vector<std::string> verbs,
                    const FaultTargets& targets) {
-  for (const auto& [name, key] : short_names) verbs.emplace_back(name);
+  for (const auto& [name, key] : short_fault_names) verbs.emplace_back(name);
   for (const auto key : sim::fault_keys()) verbs.push_back(with('-', std::string(key)));
   verbs.insert(verbs.end(), targets.actions.begin(), targets.actions.end());
-  const auto near = nearest(verb, verbs);
+  auto near = nearest(verb, verbs);
+  // These two are families in a `mix`, so people try them as steps.
+  if (verb == name_of(FaultFamily::crash)) near = "kill";
+  if (verb == name_of(FaultFamily::partition)) near = "cut";
   return {ErrorCode::invalid_argument, format("unknown word \"{}\"; {}", verb,
                                               near ? format("did you mean \"{}\"?", *near)
                                                    : "`logquake ctl --help` lists the commands")};
@@ -155,7 +150,7 @@ Result<std::vector<sim::Fault>> faults_in_words(std::string_view line, const Set
   if (contains(targets.actions, words.front())) words.insert(words.begin(), "invoke");
   const auto& verb = words.front();
   auto key = with('_', verb);
-  for (const auto& [name, meant] : short_names) {
+  for (const auto& [name, meant] : short_fault_names) {
     if (name == verb) key = meant;
   }
   const auto empty = sim::fault_named(key);
@@ -200,7 +195,7 @@ std::string words_of_fault(const sim::Fault& fault) {
     return invoke->argument.empty() ? invoke->action : invoke->action + " " + invoke->argument;
   const std::string key(sim::key_of(fault));
   std::vector words{with('-', key)};
-  for (const auto& [name, meant] : short_names) {
+  for (const auto& [name, meant] : short_fault_names) {
     // `cut` does more than its fault, and `restart` is the clearer word.
     if (meant == key && name != "cut" && name != "start") words.front() = name;
   }

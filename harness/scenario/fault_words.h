@@ -1,8 +1,10 @@
 // Faults as people type them: `cut broker-1 broker-2`, `slow-disk broker-3 50ms for=10s`.
 #pragma once
 
+#include <array>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "harness/scenario/kit.h"
@@ -10,6 +12,15 @@
 #include "sim/fault.h"
 
 namespace logquake::scenario {
+
+/// The short names of faults, each with the key of its fault.
+inline constexpr std::array<std::pair<std::string_view, std::string_view>, 5> short_fault_names{{
+    {"cut", "silent_drop"},  // in both directions
+    {"kill", "process_crash"},
+    {"power-off", "power_loss"},
+    {"start", "restart"},
+    {"heal", "heal_all"},
+}};
 
 /// Separated by blanks, but for those between double quotes.
 std::vector<std::string> words_of(std::string_view line);

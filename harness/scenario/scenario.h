@@ -15,6 +15,7 @@
 #include "harness/scenario/fault_mix.h"
 #include "harness/scenario/healing.h"
 #include "harness/scenario/kit.h"
+#include "harness/scenario/step.h"
 #include "harness/scenario/swarm.h"
 #include "sim/base/result.h"
 #include "sim/base/time.h"
@@ -34,6 +35,7 @@ struct Scenario {
   std::optional<sim::Strategy> strategy;
   std::optional<std::int64_t> max_events;  // more than the kernel's own bound, or fewer
   std::vector<std::string> defects;
+  std::vector<Step> steps;               // of a stepped run
   sim::FaultPlan plan;                   // the steps of the file
   FaultMix mix;                          // what each seed draws on top
   Swarm swarm;                           // settings that each seed draws

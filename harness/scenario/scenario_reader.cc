@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/base/suggestion.h"
 #include "harness/document/text_files.h"
 #include "harness/scenario/allowances.h"
 #include "harness/scenario/common_checkers.h"
@@ -21,6 +20,7 @@
 #include "harness/scenario/stored_defaults.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
 namespace {
@@ -77,7 +77,7 @@ class Reader {
       for (const auto& [place, path] : late_steps_) {
         found.add(place, format("{}.at: is never injected: the workload ends after {}; set length "
                                 "= \"...\" at the top of the file to extend it",
-                                path, to_text(scenario_.length)));
+                                path, logquake::to_text(scenario_.length)));
       }
       scenario_.setup->rehearse(scenario_.document, found);
       problems_.take(found, rehearsal_ == Rehearsal::judged);
@@ -149,9 +149,9 @@ class Reader {
     network.latency_high = table->duration("latency_high", network.latency_high, 1ns);
     network.pair_offset = table->duration("pair_offset", network.pair_offset);
     if (network.latency_high < network.latency_low) {
-      table->fail("latency_high",
-                  format("{} is below latency_low, which is {}", to_text(network.latency_high),
-                         to_text(network.latency_low)));
+      table->fail("latency_high", format("{} is below latency_low, which is {}",
+                                         logquake::to_text(network.latency_high),
+                                         logquake::to_text(network.latency_low)));
     }
   }
 
@@ -225,7 +225,7 @@ class Reader {
       scenario_.mix.families.insert(fault_families.begin(), fault_families.end());
     scenario_.mix.intensity = mix->ratio("intensity", scenario_.mix.intensity);
     scenario_.mix.errors = mix->boolean("errors", false);
-    mix->boolean(may_miss_key, false);                     // the runner reads it from the document
+    mix->boolean(may_miss_key, false);  // the runner reads it from the document
     accept_stored_keys(*mix);
     scenario_.buggify = mix->boolean("buggify", false);
     scenario_.buggify_off = mix->texts("buggify-off");
@@ -262,9 +262,12 @@ class Reader {
     for (const auto& line : steps->elements()) {
       if (!line.is(Value::Kind::text)) {
         problems_.add(line.place, format("steps: expected a text, found {}", found_phrase(line)));
-      } else if (const auto step = read_step(line.text(), *scenario_.setup, *scenario_.kit);
-                 !step) {
+      } else if (auto step = read_step(line.text(), *scenario_.setup, *scenario_.kit); !step) {
         problems_.add(line.place, "steps: " + step.error().message);
+      } else if (step->kind == Step::Kind::attack) {
+        problems_.add(line.place, "steps: an attack is stored as its faults, so write those");
+      } else {
+        scenario_.steps.push_back(*std::move(step));
       }
     }
   }

@@ -102,12 +102,19 @@ Result<Step> parse_step(std::string_view line, const std::vector<std::string>& c
     if (!length) return length.error();
     return Step{verb == "work" ? Step::Kind::work : Step::Kind::advance, *length};
   }
+  if (verb == "attack") {
+    const auto number = parse_number<std::uint64_t>(rest);
+    if (number) return Step{.kind = Step::Kind::attack, .number = *number};
+    return bad_step(format("expected a number, as in \"attack 7\", found \"{}\"", line));
+  }
   if (verb != "wait") return Step{.kind = Step::Kind::fault, .words = line_of_words(words)};
   const auto condition = parse_condition(rest);
   if (!condition) return condition.error();
-  return Step{Step::Kind::wait, condition->within,
-              format("{} of {} {} {}", condition->column, condition->row, condition->sign,
-                     condition->value)};
+  return Step{.kind = Step::Kind::wait,
+              .length = condition->within,
+              .words = format("{} of {} {} {}", condition->column, condition->row, condition->sign,
+                              condition->value),
+              .condition = *condition};
 }
 
 Result<Step> read_step(std::string_view line, const Setup& setup, const Kit& kit) {
@@ -115,8 +122,9 @@ Result<Step> read_step(std::string_view line, const Setup& setup, const Kit& kit
   auto step = parse_step(line, verbs);
   if (step && step->kind == Step::Kind::fault) {
     verbs.insert(verbs.end(), {"advance", "work", "wait", "try"});
-    const auto faults = faults_in_words(step->words, setup, kit, verbs);
+    auto faults = faults_in_words(step->words, setup, kit, verbs);
     if (!faults) return faults.error();
+    step->faults = *std::move(faults);
   } else if (step && step->kind == Step::Kind::client) {
     const auto checked = setup.steps()->check_step(step->client);
     if (!checked) return bad_step(format("{}: {}", step->client.verb, checked.error().message));
@@ -143,6 +151,8 @@ std::string step_text(const Step& step) {
       return step.words;
     case Step::Kind::client:
       return client_step_text(step);
+    case Step::Kind::attack:
+      return format("attack {}", step.number);
   }
   return {};
 }
@@ -153,15 +163,6 @@ std::vector<std::string> client_steps_of(const Setup& setup) {
 }
 
 bool has_steps(const Value& document) { return document.find(steps_key) != nullptr; }
-
-std::vector<Step> steps_of(const Value& document, const Setup& setup) {
-  std::vector<Step> steps;
-  if (!has_steps(document)) return steps;
-  const auto verbs = client_verbs_of(setup);
-  for (const auto& line : document.find(steps_key)->elements())
-    steps.push_back(parse_step(line.text(), verbs).value());
-  return steps;
-}
 
 std::vector<std::string> printable_steps(const Value& document) {
   std::vector<std::string> lines;

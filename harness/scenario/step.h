@@ -9,8 +9,10 @@
 #include <vector>
 
 #include "harness/document/value.h"
+#include "harness/scenario/condition.h"
 #include "sim/base/result.h"
 #include "sim/base/time.h"
+#include "sim/fault.h"
 
 namespace logquake::scenario {
 
@@ -35,23 +37,33 @@ struct Step {
   enum class Kind : std::uint8_t {
     advance,  // time passes, and the clients are idle
     work,     // time passes, and the clients run their workloads
-    wait,     // until the condition in `words` holds
-    fault,    // `words` are those of faults_in_words()
+    wait,     // until `condition` holds
+    fault,    // `faults` are injected
     client,
+    attack,  // a stepped run draws the attack `number`, and stores its faults in place of this step
   };
   Kind kind = Kind::advance;
   Duration length{};  // of `wait` and of a client's step: the limit
+  /// A fault or a condition is stored in the words that the user chose. Nothing reads them again.
   std::string words{};
   ClientCall client{};
   bool may_fail = false;  // it begins with `try`
-  bool operator==(const Step&) const = default;
+  std::vector<sim::Fault> faults{};
+  Condition condition{};
+  std::uint64_t number = 0;
+
+  bool operator==(const Step& other) const {
+    return kind == other.kind && length == other.length && words == other.words &&
+           client == other.client && may_fail == other.may_fail && number == other.number;
+  }
 
   bool only_passes_time() const { return kind == Kind::advance || kind == Kind::work; }
 };
 
-/// Checks the syntax alone: words that are nothing else count as a fault. Errors: invalid_argument.
+/// Checks the syntax alone. Words that are nothing else count as a fault, and `faults` stays empty.
+/// Errors: invalid_argument.
 Result<Step> parse_step(std::string_view line, const std::vector<std::string>& client_verbs);
-/// Also checks that the scenario has what the step names. Errors: invalid_argument.
+/// Also fills in the faults, and checks that the scenario has what the step names. Errors: invalid_argument.
 Result<Step> read_step(std::string_view line, const Setup& setup, const Kit& kit);
 /// Invariant: parse_step() of it is the same step.
 std::string step_text(const Step& step);
@@ -60,8 +72,6 @@ std::string step_text(const Step& step);
 std::vector<std::string> client_steps_of(const Setup& setup);
 
 bool has_steps(const Value& document);
-/// Of a document that has been read as that setup.
-std::vector<Step> steps_of(const Value& document, const Setup& setup);
 /// The texts under `steps_key`, with passwords masked.
 std::vector<std::string> printable_steps(const Value& document);
 /// What stands under `steps_key`.

@@ -43,7 +43,7 @@ std::vector<Reduction> plan_and_setting_reductions(const Scenario& scenario, Asp
 }  // namespace
 
 std::vector<Reduction> reductions_of(const Scenario& scenario, Aspect aspect) {
-  auto found = reductions_of_steps(steps_of(scenario.document, *scenario.setup), aspect);
+  auto found = reductions_of_steps(scenario.steps, aspect);
   std::ranges::move(plan_and_setting_reductions(scenario, aspect), std::back_inserter(found));
   return found;
 }

@@ -190,7 +190,7 @@ class Search {
   /// The other candidates run within limits(), which miss a failure that now comes only after
   /// healing. Without them, "no fault can go" is true of the result.
   bool drop_one_fault() {
-    auto candidates = without_each_fault_step(steps_of(best_.document, *best_.setup));
+    auto candidates = without_each_fault_step(best_.steps);
     for (const int number : sim::numbers_of(best_.plan)) {
       const auto sentence = format("drops fault step {} ({})", number,
                                    sim::sentence_of(sim::find_step(best_.plan, number)->what));
@@ -320,7 +320,7 @@ class Search {
 ScenarioSize size_of(const Scenario& scenario) {
   if (has_steps(scenario.document)) {
     ScenarioSize size{.steps = std::ssize(scenario.plan.steps)};
-    for (const auto& step : steps_of(scenario.document, *scenario.setup)) {
+    for (const auto& step : scenario.steps) {
       ++(step.kind == Step::Kind::fault ? size.steps : size.operations);
       if (step.only_passes_time()) size.length += step.length;
     }

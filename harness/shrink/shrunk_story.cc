@@ -117,8 +117,7 @@ std::string left_section(const Shrunk& shrunk, const report::RunReport& failing,
   for (std::size_t at = 0; at < numbers.size(); ++at)
     text += format("- step {}, {}\n", numbers[at], safe(sentence_of_step(scenario.plan.steps[at])));
   if (numbers.empty() && !has_steps(scenario.document)) text += "- no fault\n";
-  for (const auto& step : steps_of(scenario.document, *scenario.setup))
-    text += format("- {}\n", safe(step_text(step)));
+  for (const auto& step : scenario.steps) text += format("- {}\n", safe(step_text(step)));
   if (const auto* workloads = scenario.document.find("workload")) {
     for (const auto& workload : workloads->elements())
       text += format("- workload, {}\n", safe(sentence_of_workload(workload)));

@@ -2,6 +2,7 @@
 logquake_library(steps
   SOURCES
     attack_schedule.cc
+    client_steps.cc
     control.cc
     entrance.cc
     fact_feed.cc

@@ -92,7 +92,9 @@ void Control::obey(const std::string& line, Respond respond) {
                          : ControlReply{bad_words,
                                         format("{} takes no arguments, found \"{}\"", verb, rest)});
   } else if (verb == "wait") {
-    const auto condition = parse_condition(rest, sight());
+    auto condition = parse_condition(rest);
+    if (const auto known = condition ? check_column(*condition, sight()) : Status(); !known)
+      condition = known.error();
     if (!condition) return respond({bad_words, condition.error().message});
     waiters_.push_back({*condition, now + condition->within, std::move(respond)});
     last_look_ = -1h;

@@ -74,7 +74,7 @@ class SteppedRun::Driver {
   Driver(const Scenario& original, SteppedRunOptions given)
       : options(std::move(given)),
         scenario(stepped_scenario_of(original, options)),
-        steps(steps_of(scenario.document, *scenario.setup)),
+        steps(scenario.steps),
         open(scenario,
              {.seed = options.seed, .watch = options.watch, .invariants = options.invariants}) {
     open.play();
@@ -91,7 +91,9 @@ class SteppedRun::Driver {
   bool goes_on() const { return !report && open.goes_on(); }
 
   Result<StepResult> perform(const Step& step) {
-    if (step.kind == Step::Kind::fault && is_heal(step)) attack_->cancel(now);
+    if (step.kind == Step::Kind::attack) return start_attack(step.number);
+    if (step.kind == Step::Kind::fault && std::holds_alternative<sim::HealAll>(step.faults.front()))
+      attack_->cancel(now);
     has_had_faults_ |= step.kind == Step::Kind::fault;
     return on_stage([&](Stage& stage, StepPlayer& player) { return play(step, stage, player); });
   }
@@ -156,11 +158,6 @@ class SteppedRun::Driver {
     }
   }
 
-  bool is_heal(const Step& step) const {
-    const auto faults = faults_in_words(step.words, *scenario.setup, *scenario.kit);
-    return faults && std::holds_alternative<sim::HealAll>(faults->front());
-  }
-
   Result<StepResult> on_stage(const std::function<Result<StepResult>(Stage&, StepPlayer&)>& act) {
     Result<StepResult> result = StepResult{StepStatus::failed, "the run has ended"};
     end_work();
@@ -212,8 +209,10 @@ class SteppedRun::Driver {
     while (stage.goes_on()) {
       const auto due = attack_->take_due(stage.now());
       if (!due) return;
-      steps.push_back(
-          {.kind = Step::Kind::fault, .words = words_of_fault(due->fault), .may_fail = true});
+      steps.push_back({.kind = Step::Kind::fault,
+                       .words = words_of_fault(due->fault),
+                       .may_fail = true,
+                       .faults = {due->fault}});
       if (!player.begin(steps.back())->result->is_done()) continue;
       steps.back().may_fail = false;
       attack_->note_injected(*due, stage.now());
@@ -233,21 +232,10 @@ SteppedRun::~SteppedRun() = default;
 
 Result<StepResult> SteppedRun::try_step(std::string_view words) {
   const auto& scenario = driver_->scenario;
-  Step step;
-  const auto perform = [&]() -> Result<StepResult> {
-    if (const auto split = words_of(words); !split.empty() && split.front() == "attack") {
-      const auto number = parse_number<std::uint64_t>(split.size() == 2 ? split.back() : "");
-      if (number) return driver_->start_attack(*number);
-      return Error{ErrorCode::invalid_argument,
-                   format("expected a number, as in \"attack 7\", found \"{}\"", words)};
-    }
-    const auto read = read_step(words, *scenario.setup, *scenario.kit);
-    if (!read) return read.error();
-    step = *read;
-    return driver_->perform(step);
-  };
-  auto result = perform();
-  const bool is_counted = result && !step.only_passes_time();
+  const auto read = read_step(words, *scenario.setup, *scenario.kit);
+  const auto step = read ? *read : Step{};
+  auto result = read ? driver_->perform(step) : read.error();
+  const bool is_counted = result && !step.only_passes_time() && step.kind != Step::Kind::attack;
   if (is_counted && result->is_done()) driver_->outcomes[kind_of_step(step)].clear();
   if (result && result->message.empty()) return result;
   auto with_words = document();  // a refused step is not stored

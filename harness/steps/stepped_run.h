@@ -11,6 +11,7 @@
 #include "harness/scenario/invariant.h"
 #include "harness/scenario/scenario.h"
 #include "harness/scenario/step_result.h"
+#include "harness/steps/admin_steps.h"
 #include "harness/steps/property_tally.h"
 #include "reports/run_report.h"
 
@@ -32,11 +33,11 @@ Result<Value> stepped_document_of(const Scenario& scenario, const SteppedRunOpti
 /// It opens no socket and starts no process. A call returns when its step is over.
 ///
 ///     SteppedRun run(scenario, {.seed = 7});
-///     run.step("produce orders key=a: hello");
-///     run.step("kill leader-of:orders-0");
-///     run.step("wait isr of orders-0 = 2");
+///     run.produce("orders", {.key = "a", .value = "hello"});
+///     run.kill("leader-of:orders-0");
+///     run.wait("isr of orders-0 = 2");
 ///     EXPECT_EQ(run.finish().verdict, report::Verdict::passed);
-class SteppedRun {
+class SteppedRun final : public AdminSteps {
  public:
   /// Returns when the platform has settled and the scenario's own `steps`, if any, are done. The random
   /// faults of [faults] are left out: `attack` draws them instead. The scenario's catalog must
@@ -44,13 +45,27 @@ class SteppedRun {
   explicit SteppedRun(const Scenario& scenario, SteppedRunOptions options = {});
   SteppedRun(SteppedRun&&) noexcept;
   SteppedRun& operator=(SteppedRun&&) noexcept;
-  ~SteppedRun();
+  ~SteppedRun() override;
 
   /// Any step of docs/steps.md, or `attack N`. Once the run has ended every step fails.
   /// Errors: invalid_argument for words that are no step of this scenario; the run is unchanged.
   Result<StepResult> try_step(std::string_view words);
   /// The same, but throws std::invalid_argument.
-  StepResult step(std::string_view words);
+  StepResult step(std::string_view words) override;
+
+  /// Has the same steps as its run, and begins each with `try`.
+  class Trying final : public AdminSteps {
+   public:
+    explicit Trying(SteppedRun& run) : run_(run) {}
+    StepResult step(std::string_view words) override {
+      return run_.step("try " + std::string(words));
+    }
+
+   private:
+    SteppedRun& run_;
+  };
+  /// Allows the next step to miss: `run.trying().restart("crashed")`.
+  Trying trying() { return Trying(*this); }
   /// As the step `work`, but calls in a row are stored as one step. A page calls it for every frame.
   void keep_working(Duration length);
   /// Advances time until `holds`, which is asked every 100 ms. False if `limit` passes first.

@@ -36,7 +36,7 @@ class OrdersTest {
   @Test
   void surviveALeaderFailover(SteppedRun run) {
     run.produce("orders", "a", "hello");
-    run.step("kill leader-of:orders-0");
+    run.kill("leader-of:orders-0");
     assertTrue(run.await("isr of orders-0 = 2"));
     assertEquals(1, run.state().partitions().get("orders-0").highWatermark());
   }
