@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "reports/deviation.h"
+#include "sim/base/check.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -36,6 +37,7 @@ void Findings::anomaly(std::string clause, std::string message, std::int64_t cou
 void Findings::breach(Breach breach, const Grant& grant) {
   if (!grant || !grant.excuse->harms.contains(breach.harm))
     return violation(std::move(breach.clause), std::move(breach.message), std::move(breach.facts));
+  LOGQUAKE_CHECK(breach.count >= 0, "a checker counts the items of a harm");
   std::string clause(grant.excuse->clause);
   auto message = grant.why.empty() ? breach.message : format("{}: {}", breach.message, grant.why);
   auto facts = grant.evidence;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "models/groups/removal_reasons.h"
+#include "sim/base/check.h"
 
 namespace logquake::kafka {
 namespace {
@@ -298,6 +299,19 @@ GroupEffects Group::rebalance(std::string why, Instant now) {
 // ---- helpers ----
 
 void Group::change_to(GroupState state, std::string why, GroupEffects& effects) {
+  LOGQUAKE_CHECK(state_ != GroupState::dead, "a dead group stays dead");
+  LOGQUAKE_CHECK(state == GroupState::preparing_rebalance ||
+                     state_ == (state == GroupState::stable ? GroupState::completing_rebalance
+                                                            : GroupState::preparing_rebalance),
+                 "a group changes its state in the order of a rebalance");
+  LOGQUAKE_CHECK(
+      state == GroupState::preparing_rebalance || members_.empty() == (state == GroupState::empty),
+      "a rebalance ends as Empty exactly if no member is left");
+  LOGQUAKE_CHECK(state == GroupState::preparing_rebalance || members_.empty() ||
+                     (protocol_ && leader_ && members_.contains(*leader_)),
+                 "a generation with members has a protocol, and one of them leads");
+  LOGQUAKE_CHECK(join_deadline_.has_value() == (state == GroupState::preparing_rebalance),
+                 "only the join phase has a join deadline");
   state_ = state;
   effects.changes.push_back({.state = state, .generation = generation_, .why = std::move(why)});
 }

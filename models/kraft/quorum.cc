@@ -2,6 +2,8 @@
 
 #include <array>
 
+#include "sim/base/check.h"
+
 namespace logquake::kafka::kraft {
 
 std::string_view name_of(Role role) {
@@ -29,6 +31,29 @@ Quorum::Quorum(QuorumRules rules, Election stored, RaftLog log, sim::Random rand
     become(election_.voted == rules_.self ? Role::candidate : Role::unattached,
            election_deadline(now));
   }
+}
+
+void Quorum::check_invariants(const Election& before) const {
+  LOGQUAKE_CHECK(election_.epoch >= before.epoch, "the epoch never falls");
+  if (election_.epoch == before.epoch) {
+    LOGQUAKE_CHECK(before.voted == no_broker || election_.voted == before.voted,
+                   "a node votes once in an epoch");
+    LOGQUAKE_CHECK(before.leader == no_broker || election_.leader == before.leader,
+                   "a node knows one leader for an epoch");
+  }
+  LOGQUAKE_CHECK(log_.position().epoch <= election_.epoch, "the log has no entry of a later epoch");
+  LOGQUAKE_CHECK(log_.start() <= high_watermark_ && high_watermark_ <= log_.end(),
+                 "the high watermark is within the log");
+  LOGQUAKE_CHECK(flushed_end_ <= log_.end(), "the disk has no more than the log");
+  LOGQUAKE_CHECK(!voters_.empty(), "a quorum has a voter");
+  LOGQUAKE_CHECK(role_ != Role::candidate || election_.voted == rules_.self,
+                 "a candidate has voted for itself");
+  LOGQUAKE_CHECK(
+      role_ != Role::follower || (election_.leader != no_broker && election_.leader != rules_.self),
+      "a follower knows another node as its leader");
+  LOGQUAKE_CHECK(role_ != Role::leader ||
+                     (election_.leader == rules_.self && log_.position().epoch == election_.epoch),
+                 "a leader's log ends with an entry of its epoch");
 }
 
 Instant Quorum::election_deadline(Instant now) {

@@ -93,6 +93,8 @@ class Quorum {
   /// Below this offset the stored log equals log().
   std::int64_t flushed_end() const { return flushed_end_; }
   void on_flushed();
+  /// The carrier calls it after each input. `before` is election() before that input.
+  void check_invariants(const Election& before) const;
 
  private:
   // quorum.cc: elections

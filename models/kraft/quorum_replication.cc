@@ -14,6 +14,7 @@ std::int64_t Quorum::append(Bytes data) {
 
 void Quorum::compact(std::int64_t end, Bytes snapshot) {
   if (end <= log_.start()) return;
+  LOGQUAKE_CHECK(end <= high_watermark_, "a snapshot has only committed entries");
   const auto position = log_.position_at(end);
   const auto voters = log_.voters_at(end);
   log_.entries.erase(log_.entries.begin(), log_.entries.begin() + (end - log_.start()));

@@ -83,6 +83,7 @@ void RaftNode::step(const std::function<void(Quorum&)>& change) {
     storage_.save(quorum_);
     quorum_.on_flushed();
   }
+  quorum_.check_invariants(std::get<Election>(before));
   const auto& election = quorum_.election();
   const std::string_view role =
       quorum_.is_voter() || quorum_.role() == Role::leader ? name_of(quorum_.role()) : "Observer";

@@ -8,6 +8,7 @@
 #include "models/broker/probes.h"
 #include "models/broker/storage_facts.h"
 #include "models/broker/transaction_defects.h"
+#include "sim/base/check.h"
 #include "sim/base/format.h"
 
 namespace logquake::kafka {
@@ -207,6 +208,7 @@ bool Log::needs_roll(const wire::BatchHeader& header) const {
 }
 
 Outcome<> Log::roll(Offset base_offset) {
+  LOGQUAKE_CHECK(base_offset >= log_end_, "a new segment starts after all batches");
   auto segment = Segment::create(node().disk(), folder_, base_offset, node().wall_clock());
   if (!segment) return failed("roll", segment.error());
   segments_.insert_or_assign(base_offset, std::move(*segment));
@@ -232,6 +234,7 @@ Outcome<Offset> Log::begin_epoch(LeaderEpoch epoch) {
 // ---- watermarks ----
 
 Offset Log::set_high_watermark(Offset offset) {
+  LOGQUAKE_CHECK(log_start_ <= log_end_, "a log does not start after its end");
   const Offset before = high_watermark_;
   high_watermark_ = std::clamp(offset, log_start_, log_end_);
   if (high_watermark_ != before) note_change();
@@ -277,6 +280,8 @@ Outcome<> Log::truncate_to(Offset offset) {
   log_end_ = end;
   recovery_point_ = std::min(recovery_point_, end);
   first_dirty_ = std::min(first_dirty_, end);
+  LOGQUAKE_CHECK(active().base_offset() <= log_end_ && active().find(log_end_) == nullptr,
+                 "a truncated log has no batch from its end on");
   note_change();
   if (auto rebuilt = rebuild_producers(); !rebuilt) return rebuilt;
   return save_epochs();
@@ -337,6 +342,9 @@ Outcome<> Log::flush_below(Offset offset, bool also_active) {
   }
   last_flush_ = node().now();
   if (offset > recovery_point_) {
+    // A follower of a compacted log rolls ahead of its end, just before it appends there.
+    LOGQUAKE_CHECK(offset <= std::max(log_end_, active().base_offset()),
+                   "the recovery point is within the log");
     recovery_point_ = offset;
     node().record(LogFlushed{
         .broker = directory_.broker(), .partition = name_, .recovery_point = recovery_point_});

@@ -6,6 +6,7 @@
 #include "models/broker/log/log.h"
 #include "models/broker/probes.h"
 #include "models/broker/storage_facts.h"
+#include "sim/base/check.h"
 #include "sim/base/format.h"
 
 namespace logquake::kafka {
@@ -101,6 +102,8 @@ Outcome<> Log::raise_log_start(Offset offset) {
 }
 
 Outcome<> Log::move_log_start(Offset offset) {
+  LOGQUAKE_CHECK(offset >= log_start_ && offset <= log_end_,
+                 "the log start offset only rises, and stays within the log");
   log_start_ = offset;
   note_change();
   tell_log_start();

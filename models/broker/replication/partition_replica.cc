@@ -27,6 +27,19 @@ std::string_view name_of(ReplicaRole role) {
   return "none";
 }
 
+void PartitionReplica::check_invariants() const {
+  LOGQUAKE_CHECK(is_leader() || (isr_.empty() && followers_.empty() && !pending_),
+                 "only a leader keeps an ISR, its followers and a proposal");
+  LOGQUAKE_CHECK(!followers_.contains(self_), "a leader does not follow itself");
+  if (!pending_) return;
+  LOGQUAKE_CHECK(
+      pending_->leader_epoch == leader_epoch_ && pending_->partition_epoch == partition_epoch_,
+      "a proposal is conditional on the current epochs");
+  LOGQUAKE_CHECK(pending_->isr != isr_, "a proposal changes the ISR");
+  LOGQUAKE_CHECK(contains(pending_->isr, self_) == is_in_sync(self_),
+                 "a leader never proposes to remove itself");
+}
+
 void PartitionReplica::take_assignment(const PartitionState& state) {
   leader_ = state.leader;
   leader_epoch_ = state.leader_epoch;
@@ -60,6 +73,7 @@ ReplicaEffects PartitionReplica::become_leader(const PartitionState& state,
       progress.leader_end_at_last_fetch = led_before ? view.log_end : unknown_end;
     }
   }
+  check_invariants();
   return {.high_watermark = advance_high_watermark(view), .propose = std::nullopt};
 }
 
@@ -69,6 +83,7 @@ void PartitionReplica::become_follower(const PartitionState& state) {
   isr_.clear();  // the leader's business from now on (K-REP-4)
   followers_.clear();
   role_ = ReplicaRole::follower;
+  check_invariants();
 }
 
 void PartitionReplica::stop() {
@@ -149,7 +164,9 @@ ReplicaEffects PartitionReplica::check_lag(const ReplicaView& view) {
 }
 
 IsrProposal PartitionReplica::propose(std::vector<BrokerId> isr) {
+  LOGQUAKE_CHECK(!pending_, "a leader has at most one proposal in flight");
   pending_ = IsrProposal{std::move(isr), leader_epoch_, partition_epoch_};
+  check_invariants();
   return *pending_;
 }
 
@@ -161,6 +178,7 @@ ReplicaEffects PartitionReplica::on_isr_stored(const IsrProposal& proposal,
   isr_ = proposal.isr;
   partition_epoch_ = partition_epoch;
   pending_.reset();
+  check_invariants();
   return {.high_watermark = advance_high_watermark(view), .propose = std::nullopt};
 }
 
@@ -240,6 +258,10 @@ LOGQUAKE_HOT std::optional<Offset> PartitionReplica::advance_high_watermark(
     if (member != self_ && !followers_.contains(member)) candidate = unknown_end;
   }
   if (candidate <= view.high_watermark) return std::nullopt;
+  for (const BrokerId member : isr_) {
+    LOGQUAKE_CHECK(member == self_ || follower_end(member) >= candidate,
+                   "each in-sync replica has all records below the high watermark");
+  }
   return candidate;
 }
 

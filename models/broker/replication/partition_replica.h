@@ -130,7 +130,6 @@ class PartitionReplica {
   const std::vector<BrokerId>& replicas() const { return replicas_; }
   const std::vector<BrokerId>& isr() const { return isr_; }  // committed
   bool is_in_sync(BrokerId broker) const;
-  bool is_isr_change_in_flight() const { return pending_.has_value(); }
   bool is_in_flight(const IsrProposal& proposal) const { return pending_ == proposal; }
   /// Committed members and those that are about to join; those about to leave still count
   /// (K-REP-21).
@@ -145,10 +144,6 @@ class PartitionReplica {
   /// Of a leader: itself, unless it is not near and a member of the ISR is that has `offset`; of
   /// those the one that has most (K-REP-50).
   BrokerId closest_replica(Offset offset, const std::function<bool(BrokerId)>& is_near) const;
-  void set_min_insync_replicas(std::int32_t value) {
-    rules_.min_insync_replicas = value;
-    rules_.ask_min_insync_replicas = {};
-  }
 
  private:
   struct Progress {
@@ -165,6 +160,7 @@ class PartitionReplica {
   std::optional<Offset> advance_high_watermark(const ReplicaView& view) const;
   IsrProposal propose(std::vector<BrokerId> isr);
   void take_assignment(const PartitionState& state);
+  void check_invariants() const;
 
   BrokerId self_;
   ReplicaRules rules_;

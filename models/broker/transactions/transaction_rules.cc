@@ -3,9 +3,37 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/check.h"
+
 namespace logquake::kafka {
 
+namespace {
+
+/// Source: the valid previous states of Kafka's TransactionState.
+bool may_follow(TransactionPhase next, const TransactionState& state) {
+  switch (next) {
+    case TransactionPhase::empty:
+      return !state.is_preparing() && state.phase != TransactionPhase::ongoing;
+    case TransactionPhase::ongoing:
+    case TransactionPhase::prepare_abort:
+      return !state.is_preparing();
+    case TransactionPhase::prepare_commit:
+      return state.phase == TransactionPhase::ongoing;
+    case TransactionPhase::complete_commit:
+      return state.phase == TransactionPhase::prepare_commit;
+    case TransactionPhase::complete_abort:
+      return state.phase == TransactionPhase::prepare_abort;
+  }
+  return false;
+}
+
+}  // namespace
+
 TransactionState TransactionRules::moved_to(TransactionPhase phase) const {
+  LOGQUAKE_CHECK(may_follow(phase, state), "a transaction changes its state only as Kafka allows");
+  LOGQUAKE_CHECK(
+      state.partitions.empty() || state.is_preparing() || state.phase == TransactionPhase::ongoing,
+      "only an open transaction has partitions");
   TransactionState next = state;
   next.phase = phase;
   next.updated = now;

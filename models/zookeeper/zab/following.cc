@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "sim/base/check.h"
 #include "sim/base/format.h"
 
 namespace logquake::zookeeper {
@@ -272,6 +273,17 @@ void Following::exit(std::string why) {
   actions_.push_back(ExitProcess{std::move(why)});
 }
 
-ZabActions Following::take_actions() { return std::exchange(actions_, {}); }
+ZabActions Following::take_actions() {
+  LOGQUAKE_CHECK(phase_ != Phase::broadcast || is_adopted_,
+                 "a learner serves only after NEWLEADER");
+  LOGQUAKE_CHECK(
+      !is_adopted_ || (history_.current_epoch == epoch_ && history_.accepted_epoch == epoch_),
+      "a learner adopts only the epoch that it has promised");
+  LOGQUAKE_CHECK(
+      phase_ != Phase::broadcast || (history_committed_.empty() && history_uncommitted_.empty() &&
+                                     waits_for_serving_.empty()),
+      "a learner has logged and applied its history before it serves");
+  return std::exchange(actions_, {});
+}
 
 }  // namespace logquake::zookeeper

@@ -43,6 +43,8 @@ ZabActions Leadership::logged(Zxid zxid, Instant) {
 void Leadership::commit_what_is_acked() {
   while (outstanding_.is_next_committed(verifier_)) {
     const Transaction transaction = outstanding_.take_next();
+    LOGQUAKE_CHECK(processed_ < transaction.zxid && transaction.zxid <= last_proposed_,
+                   "a leader commits its proposals in their order");
     processed_ = transaction.zxid;
     history_.window.add(transaction);
     actions_.push_back(Commit{transaction.zxid});
