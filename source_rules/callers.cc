@@ -161,7 +161,7 @@ Problems check_callers(const Sources& files) {
     int line;
   };
   std::map<std::string_view, Place> declared;
-  std::set<std::string_view> used;
+  std::set<std::string_view> used{"showValue"};  // RapidCheck finds it by argument-dependent lookup
   for (const auto& file : files) {
     Census reader(file);
     reader.read();

@@ -122,7 +122,7 @@ class Judge {
       report(at, word, "its result is the library's affair: use Random");
     // std::map<Node*, ...> and std::set<Node*>: addresses decide the order.
     if (in_std && (word == "map" || word == "set") && text(at + 1) == "<") pointer_key(at + 2);
-    if (contains(containers, word) && file_.path.find("_test.") == std::string::npos &&
+    if (contains(containers, word) && file_.path.find("_test") == std::string::npos &&
         text(at + 1) == "<" && !is_closing_map(at))
       connection_owner(at + 2);
   }

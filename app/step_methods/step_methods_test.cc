@@ -65,5 +65,25 @@ TEST(StepMethods, AreTheSameStepsAsTheirWords) {
   EXPECT_THROW(SteppedRun(scenario).kill("broker-9"), std::invalid_argument);
 }
 
+TEST(StepMethods, ManageConnectors) {
+  Problems problems("");
+  SteppedRun run(load_scenario(LOGQUAKE_SOURCE_DIR + "/benchmarks/sound/mariadb.toml",
+                               catalog_with_kafka(), {}, problems)
+                     .value());
+  const auto state_after = [&run](const StepResult& result) {
+    EXPECT_TRUE(result.is_done()) << result.message;
+    run.advance(10s);
+    const auto& connectors = run.state().connectors;
+    return connectors.contains("out") ? connectors.at("out").state : "gone";
+  };
+
+  EXPECT_EQ(state_after(run.pause_connector("out")), "PAUSED");
+  EXPECT_EQ(state_after(run.resume_connector("out")), "RUNNING");
+  EXPECT_EQ(state_after(run.set_connector("out", "batch.size", "10")), "RUNNING");
+  EXPECT_EQ(state_after(run.delete_connector("out")), "gone");
+  EXPECT_EQ(run.create_connector("out", R"({"connector.class": "Unknown"})").status,
+            StepStatus::failed);
+}
+
 }  // namespace
 }  // namespace logquake::scenario::step_methods

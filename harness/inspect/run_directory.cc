@@ -220,12 +220,6 @@ Status may_write_directory(const std::string& path) {
       format("{}: holds an unfinished hunt: continue it with --resume, or remove it", path)};
 }
 
-Status try_directory(const std::string& path) {
-  if (auto allowed = may_write_directory(path); !allowed) return allowed;
-  if (const auto claim = DirectoryClaim::take(path); !claim) return claim.error();
-  return {};
-}
-
 Result<std::string> path_beside(const std::string& path, std::string_view what) {
   const auto target = target_of(path);
   if (const auto made = make_parents(target); !made) return made.error();

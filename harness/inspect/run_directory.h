@@ -47,9 +47,6 @@ Result<std::string> path_beside(const std::string& path, std::string_view what);
 
 /// Whether write_directory() would write there: nothing, an empty folder, or one of ours.
 Status may_write_directory(const std::string& path);
-/// The same, and whether anything can be written there at all: tries it, and leaves at most the
-/// folders around `path` behind. Asked before the work, whose result would have no place.
-Status try_directory(const std::string& path);
 
 /// The name with everything that is not plain as "-": fit for a file's name, never empty.
 std::string safe_file_name(std::string_view name);

@@ -107,12 +107,6 @@ std::optional<Trial> Trials::run(const Value& document, const TrialLimits& limit
   return found ? std::move(only) : std::nullopt;
 }
 
-std::optional<Trials::Found> Trials::first_that_fails(const std::vector<Value>& documents,
-                                                      const Failure& failure,
-                                                      const TrialLimits& limits) {
-  return first_with_cause(documents, {failure, {}, {}}, limits);
-}
-
 std::optional<Trials::Found> Trials::first_with_cause(const std::vector<Value>& documents,
                                                       const FailureCause& cause,
                                                       const TrialLimits& limits) {

@@ -54,11 +54,7 @@ class Trials {
     std::size_t index;
     Trial trial;
   };
-  /// Later candidates run ahead while earlier ones are judged, but the first in order that fails
-  /// alike is taken: the same for any number of jobs.
-  std::optional<Found> first_that_fails(const std::vector<Value>& documents, const Failure& failure,
-                                        const TrialLimits& limits);
-  /// The same, and for the same cause.
+  /// Returns the first document that fails in the same way and for the same cause, whatever the number of jobs.
   std::optional<Found> first_with_cause(const std::vector<Value>& documents,
                                         const FailureCause& cause, const TrialLimits& limits);
 

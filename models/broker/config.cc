@@ -373,7 +373,4 @@ TopicConfig BrokerConfig::offsets_topic() const {
   return config;
 }
 
-std::vector<std::string> known_topic_settings() { return names_of(topic_settings()); }
-std::vector<std::string> known_broker_settings() { return names_of(broker_settings()); }
-
 }  // namespace logquake::kafka

@@ -234,8 +234,4 @@ struct BrokerConfig {
   void settings(Io& io);
 };
 
-/// The names of all settings that Kafka has for topics and brokers, sorted: for suggestions.
-std::vector<std::string> known_topic_settings();
-std::vector<std::string> known_broker_settings();
-
 }  // namespace logquake::kafka

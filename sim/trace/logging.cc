@@ -1,7 +1,6 @@
 #include "sim/trace/logging.h"
 
 #include <spdlog/sinks/base_sink.h>
-#include <spdlog/sinks/stdout_sinks.h>
 #include <spdlog/spdlog.h>
 
 #include <memory>
@@ -56,10 +55,6 @@ void attach(Trace& trace, Level least, spdlog::sink_ptr sink) {
 }
 
 }  // namespace
-
-void log_to_stderr(Trace& trace, Level least) {
-  attach(trace, least, std::make_shared<spdlog::sinks::stderr_sink_st>());
-}
 
 void log_to(Trace& trace, Level least, std::function<void(std::string_view)> write) {
   attach(trace, least, std::make_shared<LineSink>(std::move(write)));

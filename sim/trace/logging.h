@@ -10,9 +10,7 @@
 
 namespace logquake::sim {
 
-/// Writes every fact at `least` or above to standard error, as it is stated.
-void log_to_stderr(Trace& trace, Level least);
-/// The same into `write`, a line at a time.
+/// Gives `write` a line for each trace event at `least` or above, as it is recorded.
 void log_to(Trace& trace, Level least, std::function<void(std::string_view)> write);
 
 }  // namespace logquake::sim

@@ -44,7 +44,6 @@ class TokenStream {
   bool expect_unsigned(std::uint64_t& value);
   /// The value of the next parameter, or null where there is none left.
   const Value* take_parameter();
-  std::size_t parameters_taken() const { return parameters_taken_; }
 
   /// Fails with 1064 at the current token. Always false.
   bool fail();

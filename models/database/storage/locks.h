@@ -110,8 +110,6 @@ class LockTable {
   /// Who woke up since the last call: granted at last, or made a victim.
   std::vector<TransactionId> take_woken();
 
-  /// How many rows, keys and definitions somebody holds.
-  std::size_t held_count() const { return queues_.size(); }
   /// Whether the waits-for graph has a cycle now (C-INV-83).
   bool has_cycle() const;
 

@@ -402,13 +402,6 @@ void ClientService::count_reply(ClientConnection& connection, const Work& work, 
   counted.count_reply(work.op, request == nullptr ? 0 : request->xid, zxid, taken);
 }
 
-const ClientConnection* ClientService::connection_of(SessionId session) const {
-  const auto owner = owners_.find(session);
-  if (owner == owners_.end()) return nullptr;
-  const auto found = connections_.find(owner->second);
-  return found == connections_.end() ? nullptr : found->second.get();
-}
-
 ClientConnection* ClientService::find(ConnectionId id) {
   const auto found = connections_.find(id);
   return found == connections_.end() ? nullptr : found->second.get();

@@ -46,8 +46,6 @@ class ClientService {
   void answer(const Work& work);
   /// Closes the connection without a word. Source: Z-SE-15.
   void disconnect(ConnectionId connection, std::string_view why);
-  /// Where the session is connected to this server now, or null.
-  const ClientConnection* connection_of(SessionId session) const;
 
  private:
   /// Defects; right as they stand.

@@ -102,7 +102,6 @@ logquake::Status TransactionLog::write() {
     buffer_.insert(buffer_.begin(), header.bytes().begin(), header.bytes().end());
   }
   if (auto written = file_->append(buffer_); !written) return written;
-  bytes_written_ += static_cast<std::int64_t>(buffer_.size());
   buffer_.clear();
   return {};
 }

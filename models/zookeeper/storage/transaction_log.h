@@ -56,7 +56,6 @@ class TransactionLog {
   void roll() { file_.reset(); }
 
   Zxid durable_to() const { return durable_to_; }
-  std::int64_t bytes_written() const { return bytes_written_; }
 
  private:
   sim::Disk& disk_;
@@ -66,7 +65,6 @@ class TransactionLog {
   Zxid first_;  // of the buffer
   Zxid appended_;
   Zxid durable_to_;
-  std::int64_t bytes_written_ = 0;
 };
 
 /// "<folder>/<kind>.<zxid in hex>".

@@ -101,22 +101,4 @@ std::optional<RowTracker::Excuse> RowTracker::loss_of(const std::string& key) co
                            target_server_));
 }
 
-std::vector<RowTracker::LostRows> RowTracker::lost_rows() const {
-  std::map<std::pair<std::string, std::string>, LostRows> by_reason;
-  for (const auto& key : unread_) {
-    if (const auto excuse = loss_of(key))
-      ++by_reason.try_emplace({excuse->clause, excuse->why}, LostRows{*excuse}).first->second.count;
-  }
-  std::vector<LostRows> lost;
-  lost.reserve(by_reason.size());
-  for (auto& [reason, rows] : by_reason) lost.push_back(std::move(rows));
-  return lost;
-}
-
-std::map<std::pair<std::string, std::string>, std::int64_t> RowTracker::lost_in_kafka() const {
-  std::map<std::pair<std::string, std::string>, std::int64_t> lost;
-  for (const auto& [excuse, count] : lost_rows()) lost[{excuse.clause, excuse.why}] = count;
-  return lost;
-}
-
 }  // namespace logquake::scenario

@@ -116,15 +116,6 @@ class RowTracker {
   std::vector<std::string> missing(std::size_t most, std::int64_t& count) const;
   /// Whether there are any.
   bool lacks_rows() const;
-  /// Rows whose every record is gone from Kafka, or whose commit is gone from the target, for a
-  /// reason that excuses it, by clause and reason.
-  std::map<std::pair<std::string, std::string>, std::int64_t> lost_in_kafka() const;
-  struct LostRows {
-    CleanHistory::Excuse excuse;
-    std::int64_t count = 0;
-  };
-  /// The same rows, with the entries of the catalogue that excuse them.
-  std::vector<LostRows> lost_rows() const;
   /// The excuse of one such row; nothing for any other key.
   std::optional<CleanHistory::Excuse> loss_of(const std::string& key) const;
   /// Whether missing() lists the key.

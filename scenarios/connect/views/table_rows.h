@@ -27,9 +27,6 @@ class TableRows {
 
   explicit TableRows(std::string table) : table_(std::move(table)) {}
   void on_fact(const sim::TraceEvent& event);
-  /// A rename is a run of consecutive events, which any other event ends. Outside one, only
-  /// database events matter.
-  bool may_be_renaming() const { return rename_ != Rename::none; }
 
   const std::string& table() const { return table_; }
   const std::map<std::string, Versions>& keys() const { return keys_; }

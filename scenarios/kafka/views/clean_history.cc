@@ -126,14 +126,6 @@ CleanHistory::Tear CleanHistory::tear(const std::string& partition) const {
   return found == partitions_.end() ? Tear{} : Tear{found->second.torn_at, found->second.torn};
 }
 
-bool CleanHistory::may_know(const std::string& partition, kafka::BrokerId broker,
-                            kafka::ProducerId producer) const {
-  const auto found = partitions_.find(partition);
-  if (found == partitions_.end()) return false;
-  const auto replica = found->second.replicas.find(broker);
-  return replica != found->second.replicas.end() && replica->second.producers.contains(producer);
-}
-
 LOGQUAKE_HOT void CleanHistory::append(const kafka::BatchAppended& fact) {
   auto& partition = partitions_[fact.partition];
   auto& replica = partition.replicas[fact.broker];

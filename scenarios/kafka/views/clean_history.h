@@ -67,9 +67,6 @@ class CleanHistory {
   const Excuse* excuse_of_hole(const std::string& partition, kafka::Offset from,
                                kafka::Offset to) const;
   Tear tear(const std::string& partition) const;
-  /// Whether the broker's log of the partition may hold a batch of the producer.
-  bool may_know(const std::string& partition, kafka::BrokerId broker,
-                kafka::ProducerId producer) const;
   /// Whether the batch that was appended last is the first of its producer in that log.
   bool was_producer_new() const { return was_producer_new_; }
   /// Those of the broker that began to lead last.
