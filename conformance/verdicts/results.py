@@ -18,7 +18,7 @@ COLUMNS = {"loss": "lost", "duplicates": "duplicated", "divergence": "stale", "o
 UNRELATED_HARM = [
     "--set", 'topic.+={name="unrelated"}',
     "--set", 'workload.+={type="produce", topic="unrelated", every="500ms"}',
-    "--set", ('workload.+={type="consume", group="unrelated", topics=["unrelated"],'
+    "--set", ('workload.+={type="consume", group="unrelated", topics=["unrelated"], has_offsets=false,'
               ' properties="auto.offset.reset=latest"}'),
 ]
 ALLOW_ALL = ["--allow", "loss,divergence,outage"]

@@ -59,6 +59,10 @@ def test_a_settled_group_has_offsets_whatever_its_reset_policy(runtime, topic, f
     assert run_by_default(scenario, "--set", f"cluster.runtime={runtime}")["exit"] == code
 
 
+def test_a_group_that_is_declared_new_gets_no_offsets():
+    assert run_by_default("first-start = false\n" + LATE_GROUP + "has_offsets = false\n")["exit"] == 1
+
+
 @pytest.mark.parametrize(("first_start", "repeats"), [("false", False), ("true", True)])
 def test_a_source_that_is_seen_from_outside_has_stored_its_offset(first_start, repeats):
     result = run(f'first-start = {first_start}\nlength = "25s"\ninclude sound-cluster.toml\ninclude cdc-copy.toml\n'

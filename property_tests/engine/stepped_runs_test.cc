@@ -16,7 +16,8 @@ using Names = std::vector<std::string>;
 Scenario billing() {
   return example_mistake(
       "latest", "loss",
-      {"workload.1.properties=auto.offset.reset=earliest\nenable.auto.commit=false"});
+      {"workload.1.properties=auto.offset.reset=earliest\nenable.auto.commit=false",
+       "workload.1.has_offsets=true"});
 }
 
 RC_GTEST_PROP(SteppedRuns, ReplayWithTheSameFingerprintWhateverWasRead, ()) {

@@ -76,6 +76,7 @@ struct ConsumerGroupPlan {
   int members = 1;
   bool is_awaited = true;  // healed, it must read everything
   std::string table{};     // in the scenario: "workload.1"
+  bool is_new = false;     // it gets no offsets while the platform settles
 };
 
 }  // namespace logquake::scenario

@@ -36,9 +36,9 @@ std::vector<KeyChoice> consume_keys() {
                    "how long a member stays before a new one replaces it; 0: forever"),
       boolean_key("awaited", true,
                   "whether the run waits at the end until the group's consumer lag is 0"),
-      boolean_key(
-          "has_offsets", false,
-          "whether the group has run before: its topics exist, and it has committed offset 0"),
+      boolean_key("has_offsets", false,
+                  "whether the group has run before: its topics exist, and it has committed offset "
+                  "0. On a settled platform every group has, unless you write false"),
       text_key("to", "", "a topic to which each record is copied before its offset is committed"),
       file_key("producer_properties",
                "producer.properties for `to`. With a `transactional.id`, to which each member "
@@ -152,6 +152,7 @@ void read_group(TableReader& parameters, KafkaPlan& plan, DatabaseUsers&) {
       (replicas == plan.broker_settings.end()
            ? 3
            : whole_number_value(replicas->second).value_or(1)) <= plan.cluster.brokers;
+  group.is_new = !parameters.boolean("has_offsets", true);
   if (parameters.boolean("has_offsets", false) && can_store_offsets) {
     for (const auto& topic : workload.topics) {
       if (!topic.starts_with('^')) plan.operations.known_groups[name].insert(topic);

@@ -312,6 +312,7 @@ void prepare_coordinators(sim::Node& terminal, const KafkaPlan& plan,
     const auto& config = group.workload.config;
     auto& topics = groups[config.at("group.id")];
     has_transactions |= group.workload.producer.contains("transactional.id");
+    if (group.is_new) continue;
     for (const auto& topic : group.workload.topics) {
       if (exists(topic)) {
         topics.insert(topic);
