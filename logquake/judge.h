@@ -19,6 +19,8 @@
 #include "harness/scenario/scenario.h"
 #include "harness/scenario/step_result.h"
 #include "harness/scenario/subsystem.h"
+#include "harness/scenario/thread_reader.h"
+#include "harness/shrink/reduction.h"
 #include "harness/shrink/shrink.h"
 #include "harness/steps/stepped_run.h"
 #include "reports/covers.h"

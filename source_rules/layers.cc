@@ -271,7 +271,7 @@ constexpr auto layers = std::to_array<Layer>({
     {"app", "app/* ALL"},
     {"logquake", "ALL"},
     {"property_tests", "ALL logquake"},
-    {"conformance/released", "ALL"},
+    {"conformance/released", "ALL logquake"},
     {"conformance/clients", ""},
     {"conformance/programs", "ALL"},
     {"conformance/faults", "ALL"},
