@@ -18,15 +18,15 @@
 #include "harness/scenario/catalog.h"
 #include "harness/scenario/fact_kinds_testing.h"
 #include "scenarios/gossip/gossip_kit.h"
+#include "scenarios/kits/application_systems.h"
+#include "scenarios/kits/kafka_systems.h"
 #include "scenarios/kits/services_kit.h"
 #include "scenarios/platform/kafka_kit.h"
+#include "scenarios/platform/platform_kit.h"
 #include "scenarios/zookeeper/fact_kinds.h"
 #include "scenarios/zookeeper/zookeeper_kit.h"
 #include "sim/fault.h"
 #include "sim/trace/kernel_facts.h"
-#include "scenarios/platform/platform_kit.h"
-#include "scenarios/kits/application_systems.h"
-#include "scenarios/kits/kafka_systems.h"
 
 namespace logquake::scenario {
 namespace {

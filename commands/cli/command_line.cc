@@ -15,11 +15,11 @@
 #include "commands/cli/completion.h"
 #include "commands/cli/flags.h"
 #include "commands/cli/help.h"
-#include "sim/base/suggestion.h"
 #include "harness/run/allow_programs.h"
 #include "harness/run/runner.h"
 #include "reports/secrets/hidden_passwords.h"
 #include "sim/base/format.h"
+#include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
 namespace {

@@ -6,11 +6,11 @@
 #include "commands/cli/commands.h"
 #include "commands/cli/destination.h"
 #include "commands/cli/interruption.h"
-#include "sim/base/suggestion.h"
 #include "harness/hunt/exam.h"
 #include "harness/hunt/exam_report.h"
 #include "harness/inspect/run_directory.h"
 #include "sim/base/format.h"
+#include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
 namespace {

@@ -8,7 +8,6 @@
 #include "commands/cli/clauses.h"
 #include "commands/cli/commands.h"
 #include "commands/cli/item_list.h"
-#include "sim/base/suggestion.h"
 #include "harness/inspect/cited_clauses.h"
 #include "harness/inspect/rule_book.h"
 #include "harness/inspect/short_words.h"
@@ -16,6 +15,7 @@
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/json_text.h"
+#include "sim/base/suggestion.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario {

@@ -18,9 +18,9 @@
 #include "commands/lesson/new_lesson.h"
 #include "commands/lesson/repair.h"
 #include "harness/document/document.h"
-#include "sim/base/suggestion.h"
 #include "harness/scenario/program_tables.h"
 #include "sim/base/format.h"
+#include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
 namespace {

@@ -11,7 +11,6 @@
 #include "commands/cli/commands.h"
 #include "commands/cli/run_schemas.h"
 #include "commands/cli/scenario_systems.h"
-#include "sim/base/suggestion.h"
 #include "harness/hunt/exam_report.h"
 #include "harness/hunt/hunt_schema.h"
 #include "harness/scenario/common_checkers.h"
@@ -21,6 +20,7 @@
 #include "sim/base/contains.h"
 #include "sim/base/describe.h"
 #include "sim/base/format.h"
+#include "sim/base/suggestion.h"
 #include "sim/base/text.h"
 #include "sim/fault.h"
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "sim/base/suggestion.h"
 #include "sim/base/format.h"
+#include "sim/base/suggestion.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario {

@@ -5,10 +5,10 @@
 #include <cstdlib>
 #include <utility>
 
-#include "sim/base/suggestion.h"
 #include "reports/secrets/secret_scan.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
+#include "sim/base/suggestion.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario {

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <set>
 
-#include "sim/base/suggestion.h"
 #include "harness/scenario/program_tables.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/suggestion.h"
 #include "sim/fault.h"
 
 namespace logquake::scenario {

@@ -29,5 +29,4 @@ class CrashMessage {
   char* page_;
 };
 
-
 }  // namespace logquake::scenario

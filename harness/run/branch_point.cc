@@ -2,12 +2,12 @@
 
 #include <utility>
 
-#include "sim/base/suggestion.h"
 #include "harness/scenario/fact_kinds.h"
 #include "harness/scenario/run_facts.h"
 #include "reports/plain_text.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/suggestion.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/base/suggestion.h"
 #include "sim/base/format.h"
+#include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
 

@@ -5,9 +5,9 @@
 #include <limits>
 #include <utility>
 
-#include "sim/base/suggestion.h"
 #include "harness/scenario/fact_filter.h"
 #include "sim/base/format.h"
+#include "sim/base/suggestion.h"
 #include "sim/clock.h"
 
 namespace logquake::scenario {

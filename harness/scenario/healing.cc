@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "sim/base/suggestion.h"
 #include "harness/document/table_reader.h"
 #include "sim/base/format.h"
+#include "sim/base/suggestion.h"
 #include "sim/injector.h"
 #include "sim/simulation.h"
 

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "sim/base/suggestion.h"
 #include "harness/scenario/real_databases.h"
 #include "harness/scenario/real_servers.h"
 #include "harness/scenario/scenario.h"
 #include "sim/base/format.h"
+#include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
 namespace {

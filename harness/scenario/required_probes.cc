@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "sim/base/suggestion.h"
 #include "harness/scenario/program_tables.h"
 #include "sim/base/format.h"
+#include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
 namespace {

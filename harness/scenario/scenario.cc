@@ -8,7 +8,6 @@
 
 #include "harness/document/document.h"
 #include "harness/document/document_secrets.h"
-#include "sim/base/suggestion.h"
 #include "harness/document/text_files.h"
 #include "harness/scenario/content_hash.h"
 #include "harness/scenario/covers_table.h"
@@ -21,6 +20,7 @@
 #include "harness/scenario/stored_defaults.h"
 #include "reports/secrets/secret_scan.h"
 #include "sim/base/format.h"
+#include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
 namespace {

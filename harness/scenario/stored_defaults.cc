@@ -46,7 +46,9 @@ void name_defaults(Value& document, std::string_view release) {
   }
 }
 
-void accept_stored_keys(TableReader& faults) { faults.choice("guided", {"states", "steps"}, "states"); }
+void accept_stored_keys(TableReader& faults) {
+  faults.choice("guided", {"states", "steps"}, "states");
+}
 
 bool has_former_defaults(const Value& document) {
   const auto* own = document.find(defaults_key);

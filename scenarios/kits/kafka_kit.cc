@@ -5,9 +5,7 @@
 
 namespace logquake::scenario {
 
-std::unique_ptr<Kit> kafka_kit() {
-  return kafka_kit_of(kafka_systems());
-}
+std::unique_ptr<Kit> kafka_kit() { return kafka_kit_of(kafka_systems()); }
 
 const Catalog& catalog_with_kafka() {
   static const Catalog catalog = [] {

@@ -1,6 +1,7 @@
 #include "scenarios/kits/services_kit.h"
 
 #include "scenarios/effects/system.h"
+#include "scenarios/kits/application_systems.h"
 #include "scenarios/kits/kafka_systems.h"
 #include "scenarios/operations/system.h"
 #include "scenarios/platform/platform_kit.h"
@@ -12,7 +13,6 @@
 #include "scenarios/streams/system.h"
 #include "scenarios/user_programs/stubs/system.h"
 #include "scenarios/user_programs/system.h"
-#include "scenarios/kits/application_systems.h"
 
 namespace logquake::scenario {
 

@@ -2,10 +2,9 @@
 #include <gtest/gtest.h>
 
 #include "harness/scenario/fact_kinds_testing.h"
-
 #include "scenarios/kits/kafka_systems.h"
-#include "scenarios/platform/platform_kit.h"
 #include "scenarios/platform/kafka_kit.h"
+#include "scenarios/platform/platform_kit.h"
 
 namespace logquake::scenario {
 namespace {

@@ -10,9 +10,9 @@
 #include "harness/run/runner.h"
 #include "harness/scenario/catalog.h"
 #include "reports/story/way_story.h"
-#include "scenarios/platform/kafka_threads.h"
-#include "scenarios/platform/kafka_kit.h"
 #include "scenarios/kits/kafka_systems.h"
+#include "scenarios/platform/kafka_kit.h"
+#include "scenarios/platform/kafka_threads.h"
 #include "scenarios/platform/platform_kit.h"
 
 namespace logquake::scenario {

@@ -9,8 +9,8 @@
 
 #include "harness/inspect/page_views.h"
 #include "models/tools/printed_tables.h"
-#include "scenarios/platform/kafka_kit.h"
 #include "scenarios/kits/kafka_systems.h"
+#include "scenarios/platform/kafka_kit.h"
 #include "scenarios/platform/platform_kit.h"
 
 namespace logquake::scenario {

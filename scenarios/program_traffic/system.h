@@ -5,10 +5,10 @@
 #include <vector>
 
 #include "scenarios/common/plan/kafka_plan.h"
+#include "scenarios/common/system.h"
 #include "scenarios/kafka/world/platform.h"
 #include "scenarios/program_traffic/facts.h"
 #include "scenarios/user_programs/plan/program_plan.h"
-#include "scenarios/common/system.h"
 
 namespace logquake::scenario {
 

@@ -3,9 +3,9 @@
 
 #include <memory>
 
+#include "scenarios/common/system.h"
 #include "scenarios/kafka/world/platform.h"
 #include "scenarios/queue/plan/queue_plan.h"
-#include "scenarios/common/system.h"
 
 namespace logquake::scenario {
 

@@ -4,9 +4,9 @@
 #include <memory>
 
 #include "scenarios/common/plan/kafka_plan.h"
+#include "scenarios/common/system.h"
 #include "scenarios/kafka/world/platform.h"
 #include "scenarios/services/plan/apps_plan.h"
-#include "scenarios/common/system.h"
 
 namespace logquake::scenario {
 

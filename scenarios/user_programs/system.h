@@ -5,9 +5,9 @@
 #include <memory>
 #include <vector>
 
+#include "scenarios/common/system.h"
 #include "scenarios/kafka/world/platform.h"
 #include "scenarios/user_programs/plan/program_plan.h"
-#include "scenarios/common/system.h"
 
 namespace logquake::scenario {
 

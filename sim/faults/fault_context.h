@@ -72,7 +72,6 @@ class FaultContext {
   std::string description_;
 };
 
-
 /// " for 3s", or nothing for a fault that lasts until healed: how sentences end.
 std::string lasting(Duration duration);
 

@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/base/suggestion.h"
 #include "models/broker/config.h"
 #include "models/protocol/internal_topics.h"
 #include "scenarios/connect/plan/command_reader.h"
 #include "sim/base/format.h"
 #include "sim/base/properties_text.h"
 #include "sim/base/setting_values.h"
+#include "sim/base/suggestion.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario {

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/base/suggestion.h"
 #include "models/database/server/my_cnf.h"
 #include "scenarios/common/database_users.h"
 #include "scenarios/common/settings_text.h"
 #include "scenarios/database/plan/postgres_reader.h"
 #include "sim/base/format.h"
+#include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
 namespace {

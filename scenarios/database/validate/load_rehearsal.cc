@@ -4,12 +4,12 @@
 #include <utility>
 #include <vector>
 
-#include "sim/base/suggestion.h"
 #include "harness/document/table_reader.h"
 #include "harness/scenario/real_databases.h"
 #include "scenarios/common/rhythm.h"
 #include "scenarios/database/workloads/sql_workload.h"
 #include "sim/base/format.h"
+#include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
 namespace {

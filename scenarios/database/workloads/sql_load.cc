@@ -1,7 +1,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/base/suggestion.h"
 #include "models/database/execution/script.h"
 #include "models/database/sql/parser.h"
 #include "scenarios/common/key_choices.h"
@@ -10,6 +9,7 @@
 #include "scenarios/database/plan/trial_server.h"
 #include "scenarios/database/workloads/sql_workload.h"
 #include "sim/base/format.h"
+#include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
 namespace {

@@ -8,8 +8,8 @@
 
 #include "harness/scenario/fact_kinds_testing.h"
 #include "scenarios/kits/application_systems.h"
-#include "scenarios/platform/service_runs/runs_testing.h"
 #include "scenarios/platform/platform_kit.h"
+#include "scenarios/platform/service_runs/runs_testing.h"
 
 namespace logquake::scenario::runs {
 namespace {

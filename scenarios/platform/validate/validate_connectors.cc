@@ -4,7 +4,6 @@
 #include <string>
 #include <vector>
 
-#include "sim/base/suggestion.h"
 #include "harness/document/table_reader.h"
 #include "models/connect/data/config_definition.h"
 #include "models/connect/jdbc/jdbc_login.h"
@@ -20,6 +19,7 @@
 #include "sim/base/properties_text.h"
 #include "sim/base/regex.h"
 #include "sim/base/setting_values.h"
+#include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
 namespace {

@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <string>
 
-#include "sim/base/suggestion.h"
 #include "models/broker/request_fault.h"
 #include "scenarios/database/plan/ignored_variables.h"
 #include "scenarios/database/plan/postgres_actions.h"
@@ -10,6 +9,7 @@
 #include "scenarios/platform/validate/validation.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
 #include "sim/base/format.h"
+#include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
 namespace {

@@ -3,9 +3,9 @@
 #include <string>
 #include <vector>
 
-#include "sim/base/suggestion.h"
 #include "scenarios/platform/validate/validation.h"
 #include "sim/base/format.h"
+#include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
 namespace {

@@ -1,11 +1,11 @@
 // Validates the topics that sinks and workloads read or write.
 #include <string>
 
-#include "sim/base/suggestion.h"
 #include "scenarios/platform/validate/validation.h"
 #include "sim/base/format.h"
 #include "sim/base/properties_text.h"
 #include "sim/base/setting_values.h"
+#include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
 namespace {

@@ -6,10 +6,10 @@
 #include <optional>
 #include <set>
 
-#include "sim/base/suggestion.h"
 #include "scenarios/database/world/database_world.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
+#include "sim/base/suggestion.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario {
