@@ -62,8 +62,14 @@ std::string python_method(const Method& method) {
 std::string python_source(const MethodClass& type) {
   std::string methods;
   for (const auto& method : type.methods) methods += python_method(method);
+  // The linter wants one line for each module.
+  const std::string helpers = "chance_text, duration_text, numbers_text, step_line";
+  const auto imports = type.base == "client_steps"
+                           ? "from .client_steps import ClientSteps, " + helpers
+                           : format("from .client_steps import {}\nfrom .{} import {}", helpers,
+                                    type.base, pascal_case(type.base));
   return format(R"(# {}
-# ruff: noqa: F401, I001
+# ruff: noqa: F401
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
@@ -71,14 +77,12 @@ from datetime import timedelta
 from fractions import Fraction
 from typing import Literal
 
-from .client_steps import chance_text, duration_text, numbers_text, step_line
-from .{} import {}
+{}
 from .state import StepResult
 
 
 class {}({}):{})",
-                generated_note, type.base, pascal_case(type.base), pascal_case(type.name),
-                pascal_case(type.base), methods);
+                generated_note, imports, pascal_case(type.name), pascal_case(type.base), methods);
 }
 
 }  // namespace logquake::scenario::step_methods
