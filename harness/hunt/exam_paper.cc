@@ -5,13 +5,13 @@
 #include <set>
 
 #include "harness/document/document.h"
-#include "sim/base/suggestion.h"
 #include "harness/document/table_reader.h"
 #include "harness/run/failure.h"
 #include "harness/scenario/common_checkers.h"
 #include "harness/scenario/scenario.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
 namespace {
