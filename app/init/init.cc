@@ -86,8 +86,9 @@ ScenarioDraft finished_draft(const FoundApplication& application, Draft& draft) 
         "MySQL, "
         "Debezium, Kafka and a JDBC sink"};
   }
-  const bool has_mistakes = draft.with_mistakes(result.toml) != result.toml;
-  result.toml = draft.with_mistakes(result.toml) + covers_toml(result, draft);
+  const auto as_written = draft.with_mistakes(result.toml);
+  const bool has_mistakes = as_written != result.toml;
+  result.toml = as_written + covers_toml(result, draft);
   if (!application.groups.empty() || !application.producers.empty())
     result.toml.insert(
         result.toml.find("length = "),
