@@ -6,13 +6,13 @@
 #include <boost/beast/http/read.hpp>
 #include <boost/beast/http/string_body.hpp>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <utility>
 
 #include "commands/serve/live_page.h"
 #include "harness/endpoint/site_check.h"
 #include "sim/base/format.h"
 #include "sim/base/json_text.h"
-#include "sim/base/text.h"
 
 namespace logquake::scenario {
 
@@ -46,6 +46,15 @@ class ControlServer::Call : public std::enable_shared_from_this<Call> {
   void close() {
     boost::system::error_code ignored;
     socket_.close(ignored);
+  }
+
+  /// Returns the server-sent events that bring this follower up to `state`.
+  std::string next_events(std::string_view state) {
+    const auto state_event = format("data: {}\n\n", state);
+    if (!facts_sent_) return state_event;
+    const auto facts = server_.handlers_.facts(*facts_sent_);
+    facts_sent_ = facts.count;
+    return format("event: facts\ndata: {}\n\n{}", facts.json, state_event);
   }
 
   void write(std::string text) {
@@ -91,9 +100,6 @@ class ControlServer::Call : public std::enable_shared_from_this<Call> {
         return reply(404, {4, "expected GET / or POST /call"});
       return answer(200, "application/json", handlers.call(argument, request.body()));
     }
-    if (gets && path == "/facts" && handlers.facts)
-      return answer(200, "application/json",
-                    handlers.facts(parse_number<std::int64_t>(argument).value_or(0)));
     if (request.method() == http::verb::post && path == "/ctl") {
       return server_.handlers_.obey(
           request.body(), [self = shared_from_this()](const ControlReply& said) {
@@ -102,6 +108,7 @@ class ControlServer::Call : public std::enable_shared_from_this<Call> {
     }
     if (gets && path == "/state") return answer(200, "application/json", server_.handlers_.state());
     if (gets && path == "/ready") return answer(200, "application/json", server_.handlers_.ready());
+    if (gets && target == "/events?facts") facts_sent_ = 0;
     if (gets && path == "/events") return follow();
     reply(404, {4, "expected GET /, /state, /events or /ready, or POST /ctl"});
   }
@@ -111,10 +118,8 @@ class ControlServer::Call : public std::enable_shared_from_this<Call> {
     // This keeps it alive until the page is closed.
     socket_.async_wait(ListeningPort::Socket::wait_read,
                        [self = shared_from_this()](boost::system::error_code) { self->close(); });
-    write(format(
-        "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nCache-Control: no-store\r\n\r\n"
-        "data: {}\n\n",
-        server_.handlers_.state()));
+    write("HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nCache-Control: no-store\r\n\r\n" +
+          next_events(server_.handlers_.state()));
   }
 
   void reply(unsigned status, const ControlReply& said) {
@@ -138,6 +143,7 @@ class ControlServer::Call : public std::enable_shared_from_this<Call> {
   std::string outgoing_;
   bool is_writing_ = false;
   bool follows_ = false;
+  std::optional<std::int64_t> facts_sent_;  // set if the follower asked for the trace events too
 };
 
 ControlServer::~ControlServer() {
@@ -156,12 +162,12 @@ void ControlServer::admit(ListeningPort::Socket socket) {
 }
 
 void ControlServer::tell_pages() {
-  std::string event;
+  std::string state;
   for (const auto& each : calls_) {
     const auto call = each.lock();
     if (!call || !call->follows()) continue;
-    if (event.empty()) event = format("data: {}\n\n", handlers_.state());
-    call->write(event);
+    if (state.empty()) state = handlers_.state();
+    call->write(call->next_events(state));
   }
 }
 

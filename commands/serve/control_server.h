@@ -1,6 +1,7 @@
 // HTTP at the control port: the playground's page, and what it and `logquake ctl` ask for.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <string>
@@ -13,12 +14,16 @@ namespace logquake::scenario {
 
 class ControlServer {
  public:
+  struct NewFacts {
+    std::string json;        // a list, in one line
+    std::int64_t count = 0;  // the number of trace events so far
+  };
   struct Handlers {
     std::function<void(const std::string& words, std::function<void(const ControlReply&)>)> obey{};
     std::function<std::string()> state{};  // JSON, in one line
     std::function<std::string()> ready{};
-    /// JSON: the trace events after so many.
-    std::function<std::string(std::int64_t)> facts{};
+    /// Returns the trace events that follow the first `after`.
+    std::function<NewFacts(std::int64_t after)> facts{};
     /// Of `logquake play`, in place of all others: see Playground.
     std::function<std::string(const std::string& tab, const std::string& request)> call{};
   };

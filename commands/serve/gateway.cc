@@ -107,7 +107,7 @@ class Gateway {
             {.obey = [this](const auto& words, auto respond) { obey(words, std::move(respond)); },
              .state = [this] { return control_ ? control_->state_json() : final_state_; },
              .ready = [this] { return addresses_.json(); },
-             .facts = [this](std::int64_t after) { return facts_json(after); }},
+             .facts = [this](std::int64_t after) { return facts_after(after); }},
             !bind_.is_loopback()) {}
 
   Status open(const std::vector<Door>& doors) {
@@ -182,9 +182,9 @@ class Gateway {
   }
 
  private:
-  std::string facts_json(std::int64_t after) {
+  ControlServer::NewFacts facts_after(std::int64_t after) {
     if (control_) feed_->look_at_network();
-    return format(R"({{"count":{},"facts":{}}})", feed_->count(), feed_->json_after(after));
+    return {feed_->json_after(after), feed_->count()};
   }
 
   void finish_writes(RealClock::time_point deadline) {

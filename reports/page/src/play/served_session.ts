@@ -45,16 +45,20 @@ function flow_table(flows: Flow[]): StatusTable {
 export class ServedSession extends Session {
   readonly name = signal("");
   readonly tables = signal<StatusTable[]>([]);
-  private count = 0;
-  private is_fetching = false;
 
   constructor() {
     super();
-    const events = new EventSource("events");
+    // The facts come in the same stream as the states, because the server exits after the last state.
+    const events = new EventSource("events?facts");
+    let facts: Fact[] = [];
+    events.addEventListener("facts", ({ data }: MessageEvent<string>) => (facts = parsed(data) as Fact[]));
     events.onmessage = ({ data }: MessageEvent<string>) => {
       const state = JSON.parse(data) as State;
       if (state.verdict?.final) events.close();
-      this.take(state);
+      batch(() => {
+        this.add_facts(facts, state.now_ns ?? this.clock.head.value);
+        this.take(state);
+      });
     };
     events.onerror = () => {
       // Another session may start on the same port, with other nodes.
@@ -80,34 +84,22 @@ export class ServedSession extends Session {
 
   private take({ scenario, now_ns, tables, verdict }: State): void {
     if (!verdict) return;
-    batch(() => {
-      this.running.value = !verdict.final;
-      this.verdicts.value = [{ at_ns: now_ns ?? this.clock.head.value, verdict }];
-      if (scenario !== undefined) this.name.value = scenario;
-      if (tables) this.tables.value = [flow_table(verdict.flows), ...tables];
-    });
-    if (now_ns === undefined || this.is_fetching) return;
-    this.is_fetching = true;
-    // A failure here shows in the event stream too.
-    void this.fetch_facts(now_ns)
-      .catch(() => undefined)
-      .finally(() => (this.is_fetching = false));
+    this.running.value = !verdict.final;
+    this.verdicts.value = [{ at_ns: now_ns ?? this.clock.head.value, verdict }];
+    if (scenario !== undefined) this.name.value = scenario;
+    if (tables) this.tables.value = [flow_table(verdict.flows), ...tables];
   }
 
-  private async fetch_facts(now_ns: number): Promise<void> {
-    const { count, facts } = parsed(await (await fetch(`facts?after=${this.count}`)).text()) as { count: number; facts: Fact[] };
+  private add_facts(facts: Fact[], now_ns: number): void {
     const { clock } = this;
     const head = Math.max(now_ns, facts.at(-1)?.at_ns ?? 0);
     const cursor = clock.is_at_head ? head : clock.cursor.value;
-    this.count = count;
     if (clock.facts.length > most_facts) {
       // The events that built the scene are few; most are of single records.
       const kept = clock.facts.filter((fact, index) => index > most_facts / 2 || !/batch-appended|acknowledged|advanced|row-|record-|committed|zookeeper\.(app|del)/.test(fact.kind));
       clock.reset(kept, 0, head, cursor);
     }
-    batch(() => {
-      clock.add(facts, head);
-      clock.seek(cursor);
-    });
+    clock.add(facts, head);
+    clock.seek(cursor);
   }
 }
