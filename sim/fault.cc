@@ -99,6 +99,7 @@ std::string sentence_of(const Trigger& trigger) {
   for (const auto& [field, value] : on.where)
     where += format("{}{}={}", where.empty() ? " of " : ", ", field, value);
   if (on.since > Duration::zero()) where += format(" since {}", to_text(on.since));
+  if (on.until) where += format(" until {}", to_text(*on.until));
   if (on.each && on.occurrence == 0)
     return format("on any {}{}, each with chance {}", on.kind, where, to_string(*on.each));
   return format("on the {} {}{}", ordinal(on.occurrence), on.kind, where);

@@ -74,7 +74,8 @@ struct OnFact {
   std::map<std::string, std::string> where;
   int occurrence = 1;  // zero: not drawn yet
   std::optional<Ratio> each;
-  Duration since{};  // events before this time, counted like AtInstant, are ignored
+  Duration since{};                 // events before this time, counted like AtInstant, are ignored
+  std::optional<Duration> until{};  // events from this time on are ignored
 };
 /// `delay` after another step of the plan, named by its number, has struck.
 struct AfterStep {

@@ -104,6 +104,7 @@ void Injector::on_fact(const TraceEvent& event) {
     if (event.at < watch.since) continue;
     const auto& trigger = std::get<OnFact>(plan_.steps[watch.position].when);
     if (trigger.kind != event.kind() || watch.matches >= trigger.occurrence) continue;
+    if (trigger.until && event.at - watch.since >= *trigger.until - trigger.since) continue;
     const bool all_equal =
         std::all_of(trigger.where.begin(), trigger.where.end(), [&](const auto& wanted) {
           return field_text(event.fields(), wanted.first) == wanted.second;

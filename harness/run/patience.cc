@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "harness/scenario/stored_defaults.h"
 #include "reports/plain_text.h"
 #include "sim/base/format.h"
 
@@ -11,6 +12,7 @@ namespace logquake::scenario {
 Patience::Patience(const Scenario& scenario, const World& world, Instant healed, bool had_faults)
     : world_(world),
       had_faults_(had_faults),
+      awaits_links_(!has_former_defaults(scenario.document)),
       settle_(scenario.settle),
       given_(scenario.settle),
       healed_(healed),
@@ -83,6 +85,12 @@ std::optional<Pending> Patience::stalled_sink() const {
         "C-INV-63",
         {},
         "sink backlog"};
+  }
+  if (!awaits_links_) return std::nullopt;
+  // No flow shows the lag of a sink whose remaining records only repeat earlier ones.
+  for (const auto& link : world_.links()) {
+    if (link.has_backlog && link.state == report::LinkState::waiting)
+      return Pending{link.error, "C-INV-63", {}, "sink backlog"};
   }
   return std::nullopt;
 }

@@ -45,6 +45,7 @@ class Patience {
 
   const World& world_;
   bool had_faults_;
+  bool awaits_links_;
   Duration settle_;
   Duration given_;
   Instant healed_;

@@ -28,6 +28,7 @@ void AttackScript::on(const CriticalMoment& event, Duration offset, sim::Fault f
   at(offset, std::move(fault));
   chains.back().chain.on =
       sim::OnFact{.kind = event.fact, .where = event.where, .each = {}, .since = start + offset};
+  chains.back().event_group = event.group;
 }
 
 void AttackScript::then(Duration delay, sim::Fault fault) {

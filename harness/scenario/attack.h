@@ -15,6 +15,7 @@ namespace logquake::scenario {
 struct TimedChain {
   Duration at{};
   FaultChain chain;
+  std::string event_group{};  // the group of the nodes that record the chain's event
 };
 
 /// Collects the steps of one attack. Offsets count from the attack's start.

@@ -133,7 +133,7 @@ class Draw {
         drawn_.begin(), drawn_.end(),
         [](const TimedChain& left, const TimedChain& right) { return left.at < right.at; });
     std::vector<sim::FaultStep> steps;
-    for (auto& [at, chain] : drawn_) {
+    for (auto& [at, chain, event_group] : drawn_) {
       // An attack that ends early is still survivable, because healing follows.
       if (limits_ != nullptr && steps.size() + 1 + chain.links.size() > limits_->most_steps) break;
       const int first = first_step_ + static_cast<int>(steps.size());
@@ -210,6 +210,7 @@ class Draw {
                           length_ - start, number == 0};
       const auto attack_length = next->write(script);
       if (!is_allowed(script)) continue;
+      if (!next->exclusive_group.empty()) end_waiting_chains(next->exclusive_group, start);
       start += attack_length;
       start += random.between(Duration(1ms), longest_pause + 1ms);
       for (auto& timed : script.chains) {
@@ -219,6 +220,16 @@ class Draw {
         });
         if (timed.at < length_) drawn_.push_back(std::move(timed));
       }
+    }
+  }
+
+  /// Limits the chains that wait for an event in `group`, so that their last step comes before `end`.
+  void end_waiting_chains(const std::string& group, Duration end) {
+    for (auto& [at, chain, event_group] : drawn_) {
+      if (event_group != group || chain.on->until) continue;
+      Duration length{};
+      for (const auto& link : chain.links) length = std::max(length, link.delay);
+      chain.on->until = std::max<Duration>(end - length, chain.on->since + 1ms);
     }
   }
 

@@ -273,6 +273,9 @@ sim::OnFact read_on_fact(TableReader on, const std::vector<std::string>& fact_ki
   auto match = read_match(on, fact_kinds);
   sim::OnFact trigger{.kind = std::move(match.kind), .where = std::move(match.where)};
   trigger.since = on.duration("since", Duration::zero(), Duration::zero());
+  trigger.until = on.optional_duration("until");
+  if (trigger.until && *trigger.until <= trigger.since)
+    on.fail("until", "expected a time after `since`");
   if (on.has("each")) {
     trigger.each = on.ratio("each", Ratio{1, 1});
     if (trigger.each->numerator == 0) on.fail("each", "expected a chance above zero");

@@ -59,6 +59,8 @@ struct Attack {
   std::function<Duration(AttackScript&)> write;
   int weight = 4;              // the higher, the more likely it comes early in a run; at least 1
   bool is_only_first = false;  // it needs a system that no other attack has weakened
+  /// Earlier attacks that still wait for an event on a node of this group give up in time.
+  std::string exclusive_group{};
 };
 
 struct FaultTargets {

@@ -268,7 +268,11 @@ void add_broker_attacks(const KafkaPlan& plan, bool is_assumed, std::vector<Atta
   // With two brokers down, only the assumed replication would be tested.
   const bool tests_replication = !is_assumed || !plan.durability.is_safe();
   // Its full form fits a run of a minute only as one of the first attacks.
-  if (tests_replication) add(&BrokerAttacks::shrink_isr, 9);
+  if (tests_replication) {
+    add(&BrokerAttacks::shrink_isr, 9);
+    // A follower that an earlier attack restarts would let writes go on until the power loss.
+    if (!plan.has_former_defaults) attacks.back().exclusive_group = "broker";
+  }
   add(&BrokerAttacks::kill_leader_before_replication, 4);
   attacks.push_back({lose_produce_replies, 3});
   if (plan.cluster.zookeeper_servers > 1 && !is_assumed) attacks.push_back(zookeeper_sync_attack());

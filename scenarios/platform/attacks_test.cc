@@ -114,6 +114,28 @@ TEST_F(AimedFaults, ReplayAsScriptedStepsAndWaitForTheirTime) {
   EXPECT_GT(waited, 0);
 }
 
+TEST_F(AimedFaults, DoNotRestartAFollowerWhileTheLastInSyncReplicaWaitsForItsPowerLoss) {
+  const auto kafka = LOGQUAKE_SOURCE_DIR + "/benchmarks/sound/kafka.toml";
+  constexpr std::uint64_t seed = 6300929;  // A rebalance triggers its first attack 13 s late.
+  const auto scenario = aimed(kafka);
+  auto overlapping = concrete(scenario, catalog_, seed, strategy_for(scenario, seed)).value();
+  for (auto& step : overlapping.plan.steps) {
+    if (auto* on = std::get_if<sim::OnFact>(&step.when)) on->until.reset();
+  }
+
+  EXPECT_EQ(run(scenario, {.seed = seed}).report.verdict, report::Verdict::passed);
+  EXPECT_EQ(run(overlapping, {.seed = seed}).report.verdict, report::Verdict::violated);
+}
+
+TEST_F(AimedFaults, WaitForASinkWhoseJoinGroupIsLostAndWhoseBacklogOnlyRepeatsRows) {
+  const auto scenario = aimed(LOGQUAKE_SOURCE_DIR + "/benchmarks/sound/mariadb.toml");
+
+  const auto report = run(scenario, {.seed = 6301420}).report;
+
+  EXPECT_EQ(report.verdict, report::Verdict::passed) << report.stop;
+  EXPECT_GT(report.simulated, 5min);
+}
+
 TEST_F(AimedFaults, FollowTheIntensityAndStayBounded) {
   const auto steps = [this](const char* length, const char* intensity) {
     return plan_for(sound({length, intensity}), 1).steps.size();

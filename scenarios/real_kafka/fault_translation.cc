@@ -120,6 +120,7 @@ class FaultTranslator {
       return has_teller_.at(after->step);
     if (auto* on = std::get_if<sim::OnFact>(&when)) {
       const auto& [node, partition] = struck.trigger;
+      on->until.reset();  // The step came in time on the models, and real servers can be slower.
       if (!is_real(node) || (is_real_database(node) && !real_database::is_model_event(on->kind)))
         return true;
       if (!partition.empty()) {
