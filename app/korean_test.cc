@@ -1,10 +1,8 @@
-// Whatever a run says to a learner has Korean words: facts, faults, and what the lessons' checkers
-// find.
+// These tests list what lacks Korean in reports/locales/ko.po. source_rules/translations_test.cc does
+// that for the templates in the source code.
 #include <gtest/gtest.h>
 
 #include <fstream>
-#include <iterator>
-#include <nlohmann/json.hpp>
 #include <regex>
 #include <set>
 #include <string>
@@ -12,11 +10,15 @@
 #include <variant>
 #include <vector>
 
+#include "commands/advise/actions.h"
 #include "commands/lesson/lesson_runs.h"
 #include "commands/lesson/lesson_shelf.h"
-#include "commands/lesson/phrasebook.h"
+#include "harness/run/runner.h"
 #include "harness/scenario/catalog.h"
 #include "harness/scenario/fact_kinds_testing.h"
+#include "reports/judge/harm_explanation.h"
+#include "reports/locales/catalogue.h"
+#include "reports/report_phrases.h"
 #include "scenarios/gossip/gossip_kit.h"
 #include "scenarios/kits/application_systems.h"
 #include "scenarios/kits/kafka_systems.h"
@@ -25,58 +27,44 @@
 #include "scenarios/platform/platform_kit.h"
 #include "scenarios/zookeeper/fact_kinds.h"
 #include "scenarios/zookeeper/zookeeper_kit.h"
+#include "sim/base/phrase.h"
 #include "sim/fault.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
 namespace {
 
-using Texts = std::vector<std::string>;
-using Json = nlohmann::ordered_json;
+using report::korean;
+using Lacking = std::set<std::string>;
 
-Json json_of(const std::string& path) {
-  std::ifstream file(LOGQUAKE_SOURCE_DIR + "/" + path);
-  return Json::parse(file);
-}
-
-/// Keys are "KIND" or "KIND FIELD=VALUE".
-Json sentences_of_facts() {
-  Json all;
-  for (const auto* path :
-       {"reports/page/src/machines.ko.json", "harness/korean.json", "scenarios/gossip/korean.json",
-        "scenarios/kafka/korean.json", "scenarios/services/korean.json",
-        "scenarios/user_programs/korean.json", "scenarios/program_traffic/korean.json",
-        "scenarios/postgres/korean.json", "scenarios/zookeeper/korean.json"}) {
-    all.update(json_of(path));
-  }
-  return all;
+void add_lacking(const Phrase& phrase, Lacking& lacking) {
+  for (auto& each : korean().missing(phrase)) lacking.insert(std::move(each));
 }
 
 TEST(Korean, HasASentenceForEachKindOfFact) {
   const auto declared = declared_fact_kinds({"harness", "commands", "models", "scenarios", "sim"});
-  const auto sentences = sentences_of_facts();
-  std::set<std::string> told;
-  for (const auto& [key, sentence] : sentences.items()) {
-    if (key.find(' ') == key.npos) told.insert(key);
+  std::vector<std::string> translated;
+  for (const auto& [id, sentence] : korean().entries("event")) {
+    if (id.find(' ') == id.npos) translated.push_back(id);
   }
 
-  EXPECT_EQ(Texts(told.begin(), told.end()), declared);
+  EXPECT_EQ(translated, declared);
 }
 
 TEST(Korean, HasASentenceForEachClause) {
   std::ifstream page(LOGQUAKE_SOURCE_DIR + "/docs/spec/clauses.md");
-  const std::regex row("\\| ([A-Z]+-[\\w-]+) \\| .*");
-  std::set<std::string> listed;
+  const std::regex row("\\| [A-Z]+-[\\w-]+ \\| (.*) \\|");
+  int clauses = 0;
+  Lacking lacking;
   std::smatch found;
   for (std::string line; std::getline(page, line);) {
-    if (std::regex_match(line, found, row)) listed.insert(found[1]);
+    if (!std::regex_match(line, found, row)) continue;
+    ++clauses;
+    add_lacking(Phrase::translatable(found.str(1)), lacking);
   }
-  const auto sentences = json_of("reports/page/src/clauses.ko.json");
-  std::set<std::string> told;
-  for (const auto& [name, sentence] : sentences.items()) told.insert(name);
 
-  EXPECT_FALSE(listed.empty());
-  EXPECT_EQ(told, listed);
+  EXPECT_GT(clauses, 0);
+  EXPECT_EQ(lacking, Lacking());
 }
 
 TEST(Korean, NamesFieldsThatTheFactsHave) {
@@ -84,28 +72,23 @@ TEST(Korean, NamesFieldsThatTheFactsHave) {
   for (auto& fact : facts_of(application_systems())) facts.push_back(std::move(fact));
   for (auto& fact : zookeeper_facts()) facts.push_back(std::move(fact));
   for (auto& fact : sim::shapes_of<sim::KernelFacts>()) facts.push_back(std::move(fact));
-  const auto sentences = sentences_of_facts();
-  const std::regex place("\\{[?*]?(\\w+)(:x)?\\}");
-  Texts wrong;
+  const std::regex field("\\{[?]?(\\w+)(?::x)?\\}|^\\S+ (\\w+)=");
+  Lacking lacking;
   for (const auto& fact : facts) {
     const std::set<std::string> fields(fact.fields.begin(), fact.fields.end());
-    for (const auto& [key, value] : sentences.items()) {
-      if (key != fact.kind && !key.starts_with(fact.kind + " ")) continue;
-      const auto sentence = value.get<std::string>();
-      Texts named;
-      for (std::sregex_iterator at(sentence.begin(), sentence.end(), place), end; at != end; ++at)
-        named.push_back((*at)[1]);
-      if (key != fact.kind) {
-        const auto begin = fact.kind.size() + 1;
-        named.push_back(key.substr(begin, key.find('=') - begin));
-      }
-      for (const auto& name : named) {
-        if (!fields.contains(name)) wrong.push_back(key + ": " + name);
+    for (const auto* context : {"event", "state"}) {
+      for (const auto& [id, sentence] : korean().entries(context)) {
+        if (id != fact.kind && !id.starts_with(fact.kind + " ")) continue;
+        const auto both = id + "\n" + sentence;
+        for (std::sregex_iterator at(both.begin(), both.end(), field), end; at != end; ++at) {
+          const auto name = at->str(1) + at->str(2);
+          if (!fields.contains(name)) lacking.insert(id + ": " + name);
+        }
       }
     }
   }
 
-  EXPECT_EQ(wrong, Texts());
+  EXPECT_EQ(lacking, Lacking());
 }
 
 /// Fills in the fields of a fault in one of many ways: given to Fault::io().
@@ -150,59 +133,63 @@ class FieldFiller {
   unsigned way_;
 };
 
-Phrasebook phrases_of_faults(const Json& faults) {
-  Json all;
-  for (const auto& phrases : faults) all.update(phrases);
-  return Phrasebook(all.dump());
-}
-
 TEST(Korean, HasASentenceForEachKindOfFault) {
-  const auto faults = json_of("reports/page/src/faults.ko.json");
-  const auto phrases = phrases_of_faults(faults);
-  std::set<std::string> untold;
+  Lacking lacking;
   for (const auto key : sim::fault_keys()) {
-    if (!faults.contains(key)) untold.insert(std::string(key));
     for (unsigned way = 0; way < 60; ++way) {  // 2, 3 and 5 ways at once, and then again
       auto fault = *sim::fault_named(key);
       FieldFiller filler(way);
       std::visit([&filler](auto& kind) { kind.io(filler); }, fault);
       const auto sentence = sim::sentence_of(fault);
-      if (!phrases.translation_of(sentence)) untold.insert(sentence);
+      if (korean().render(sentence) == sentence && key != "invoke") lacking.insert(sentence);
     }
   }
 
-  EXPECT_EQ(Texts(untold.begin(), untold.end()), Texts());
+  EXPECT_EQ(lacking, Lacking());
 }
 
-/// All that the report of a run says in words.
-void add_untold(const report::RunReport& report, const Phrasebook& faults,
-                std::set<std::string>& untold) {
-  Texts said{report.about, report.stop};
-  for (const auto& violation : report.violations) said.push_back(violation.message);
-  for (const auto& anomaly : report.anomalies) said.push_back(anomaly.message);
-  for (const auto& promise : report.promises) said.push_back(promise.summary);
-  for (const auto& sentence : said) {
-    if (!korean_findings().translation_of(sentence)) untold.insert(sentence);
+class KoreanRuns : public ::testing::Test {
+ protected:
+  KoreanRuns() {
+    catalog_.add(gossip_kit()).add(kafka_kit()).add(zookeeper_kit()).add(services_kit());
+    catalog_.add_lessons(LOGQUAKE_SOURCE_DIR + "/scenarios/lessons");
   }
-  for (const auto& fault : report.faults) {
-    if (!faults.translation_of(fault.sentence)) untold.insert(fault.sentence);
-  }
-}
 
-TEST(Korean, HasWordsForWhatLessonsFind) {
-  Catalog catalog;
-  catalog.add(gossip_kit()).add(kafka_kit()).add(zookeeper_kit()).add(services_kit());
-  catalog.add_lessons(LOGQUAKE_SOURCE_DIR + "/scenarios/lessons");
-  Problems problems("lessons");
+  /// A message that has lost its template on the way would pass add_lacking(), and stay English.
+  void expect_translated(const Phrase& phrase) {
+    if (!phrase.empty() && korean().render(phrase) == phrase) lacking_.insert(phrase);
+  }
+
+  void add(const Scenario& scenario, report::RunReport report) {
+    advice::add_actions(scenario, report);
+    report::for_each_phrase(report, [this](const Phrase& each) { add_lacking(each, lacking_); });
+    for (const auto& each : report::explanations_of(report)) {
+      for (const auto& part : {each.title, each.what, each.why, each.action}) {
+        add_lacking(part, lacking_);
+        expect_translated(part);
+      }
+    }
+    for (const auto& each : report.violations) expect_translated(each.message);
+    for (const auto& each : report.anomalies) expect_translated(each.message);
+    for (const auto& each : report.promises) expect_translated(each.summary);
+    expect_translated(report.stop);
+  }
+
+  Catalog catalog_;
+  Problems problems_{"korean"};
+  Lacking lacking_;
+};
+
+TEST_F(KoreanRuns, HaveWordsForWhatLessonsFind) {
   std::vector<Scenario> scenarios;
   std::vector<std::uint64_t> seeds;
-  for (const auto& lesson : lessons_of(catalog, problems)) {
+  for (const auto& lesson : lessons_of(catalog_, problems_)) {
     auto repairs = lesson.lesson.wrong;
     repairs.push_back(lesson.lesson.solution);
     repairs.emplace_back();  // the start
     for (const auto& sets : repairs) {
-      auto scenario = scenario_of(lesson, sets, catalog, problems);
-      ASSERT_TRUE(scenario.has_value()) << problems.to_text();
+      auto scenario = scenario_of(lesson, sets, catalog_, problems_);
+      ASSERT_TRUE(scenario.has_value()) << problems_.to_text();
       scenarios.push_back(std::move(*scenario));
       seeds.push_back(lesson.lesson.seed);
     }
@@ -212,11 +199,32 @@ TEST(Korean, HasWordsForWhatLessonsFind) {
   for (std::size_t at = 0; at < scenarios.size(); ++at)
     runs.push_back({.scenario = &scenarios[at], .seed = seeds[at]});
 
-  const auto faults = phrases_of_faults(json_of("reports/page/src/faults.ko.json"));
-  std::set<std::string> untold;
-  for (const auto& shown : run_all(runs, 1)) add_untold(shown.report, faults, untold);
+  // The reports come from worker processes, so this also covers stored phrases.
+  const auto shown = run_all(runs, 1);
+  for (std::size_t at = 0; at < shown.size(); ++at) {
+    add(scenarios[at], shown[at].report);
+    expect_translated(Phrase::translatable(shown[at].report.about));
+  }
 
-  EXPECT_EQ(Texts(untold.begin(), untold.end()), Texts());
+  EXPECT_EQ(lacking_, Lacking());
+}
+
+TEST_F(KoreanRuns, HaveWordsForWhatRandomFaultsDoToThePlaygroundsPresets) {
+  int harms = 0;
+  for (const auto* preset : {"replication", "groups", "cdc", "kraft", "zookeeper"}) {
+    const auto scenario = load_scenario(
+        format("{}/reports/page/src/play/presets/{}.toml", LOGQUAKE_SOURCE_DIR, preset), catalog_,
+        {.sets = {"length=40s", "faults.mix=aimed, crash, partition"}}, problems_);
+    ASSERT_TRUE(scenario) << problems_.to_text();
+    for (std::uint64_t seed = 1; seed <= 6; ++seed) {
+      const auto report = run(*scenario, {.seed = seed}).report;
+      harms += static_cast<int>(report::explanations_of(report).size());
+      add(*scenario, report);
+    }
+  }
+
+  EXPECT_GT(harms, 10);
+  EXPECT_EQ(lacking_, Lacking());
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 
 #include "app/init/init.h"
 #include "commands/cli/command_line_testing.h"
+#include "reports/locales/english_page_testing.h"
 #include "scenarios/platform/kafka_kit.h"
 
 namespace logquake::scenario::pipeline_view_test {
@@ -75,7 +76,7 @@ left_out = [{ text = "S3", part = "connector s3", reads = ["topic orders"] }])")
        {std::pair("r/report.html", "<span>7 records"), {"h/hunt.html", "<span>14 records"}}) {
     for (const auto* part : {count, R"("box guessed">producer of orders)",
                              R"("box skipped">connector s3)", R"("box">group &lt;i&gt;결제)"})
-      expect_text(testing::content_of(file), part);
+      expect_text(report::without_translations(testing::content_of(file)), part);
   }
 }
 

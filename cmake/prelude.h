@@ -22,3 +22,4 @@
 #include <vector>
 
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"

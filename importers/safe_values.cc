@@ -5,6 +5,7 @@
 
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/setting_values.h"
 
 namespace logquake::scenario::config {
@@ -107,12 +108,12 @@ std::vector<std::string> values_by_safety(std::string_view name) {
   return {};
 }
 
-std::string price_of_value(std::string_view name, std::string_view value) {
+Phrase price_of_value(std::string_view name, std::string_view value) {
   for (const auto& row : weaker_values) {
     if (name != row.name && !name.ends_with(format("override.{}", row.name))) continue;
     if (row.values.empty() ? value != safest_value(row.name)
                            : contains(list_value(row.values), std::string(value)))
-      return format("With {}={}, {}.", name, value, row.price);
+      return Phrase("With {}={}, {}.", name, value, Phrase::translatable(row.price));
   }
   return {};
 }

@@ -5,6 +5,8 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/base/phrase.h"
+
 namespace logquake::scenario::config {
 
 /// For a setting whose value is unknown: those to try, the safest first. The name may have a prefix,
@@ -18,6 +20,6 @@ std::string safest_value(std::string_view name);
 bool must_stay_safest(std::string_view name);
 
 /// Returns the guarantee that this value gives up, as a sentence, or an empty text.
-std::string price_of_value(std::string_view name, std::string_view value);
+Phrase price_of_value(std::string_view name, std::string_view value);
 
 }  // namespace logquake::scenario::config

@@ -17,6 +17,7 @@ add_library(logquake_reports
   secrets/hidden_passwords.cc
   html/html_chain.cc
   html/html_clauses.cc
+  locales/html_phrase.cc
   html/html_pipeline.cc
   html/html_report.cc
   html/html_timeline.cc
@@ -36,6 +37,9 @@ add_library(logquake_reports
   judge/headline.cc
   judge/judge.cc
   judge/main_harms.cc
+  locales/catalogue.cc
+  locales/korean.cc
+  locales/phrase_json.cc
   html/page_choice.cc
   html/page_columns.cc
   html/page_data.cc
@@ -45,6 +49,7 @@ add_library(logquake_reports
   plain_text.cc
   story/row_content.cc
   run_report.cc
+  report_phrases.cc
   seen_program.cc
   machine/schema.cc
   story/story.cc
@@ -58,6 +63,7 @@ add_library(logquake_reports
   secrets/string_literal.cc)
 logquake_embeds(html/page_files.cc LOGQUAKE_PAGE_JS page/page.js)
 logquake_embeds(html/page_files.cc LOGQUAKE_PAGE_CSS page/page.css)
+logquake_embeds(locales/korean.cc LOGQUAKE_KOREAN_PO locales/ko.po)
 add_library(logquake::reports ALIAS logquake_reports)
 set_target_properties(logquake_reports PROPERTIES EXPORT_NAME reports)
 logquake_public_headers(logquake_reports)
@@ -78,6 +84,7 @@ logquake_test(reports
     html/page_data_test.cc
     html/page_lesson_test.cc
     judge/harm_explanation_test.cc
+    locales/catalogue_test.cc
     plain_text_test.cc
     story/row_content_test.cc
     run_report_test.cc

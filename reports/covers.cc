@@ -7,15 +7,16 @@
 #include "reports/unrun_code.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
 
 namespace logquake::report {
 namespace {
 
-std::string line_of_items(std::string_view label, const std::vector<std::string>& items,
-                          std::string_view separator, std::size_t columns) {
-  auto line = format("{}: ", label);
+Phrase line_of_items(const Phrase& label, const std::vector<std::string>& items,
+                     std::string_view separator, std::size_t columns) {
+  auto line = Phrase("{}: ", label);
   for (std::size_t at = 0; at < items.size(); ++at) {
     const auto rest = at + 1 < items.size() ? format(" …and {} more", items.size() - at - 1) : "";
     const auto item = readable(items[at]);
@@ -24,9 +25,9 @@ std::string line_of_items(std::string_view label, const std::vector<std::string>
     if (at == 0) {
       line += clipped(item, std::max<std::size_t>(room, 20));
     } else if (length_of(item) <= room) {
-      line.append(separator).append(item);
+      line += std::string(separator) + item;
     } else {
-      return line + format(" …and {} more", items.size() - at);
+      return line + Phrase(" …and {} more", items.size() - at);
     }
   }
   return line;
@@ -35,8 +36,8 @@ std::string line_of_items(std::string_view label, const std::vector<std::string>
 constexpr std::string_view unrun_code = "Your application's code did not run";
 
 /// The sentence in full, and a line for each list of places.
-std::vector<std::string> unrun_code_lines(std::string gap, std::size_t columns) {
-  std::vector<std::string> lines;
+std::vector<Phrase> unrun_code_lines(std::string gap, std::size_t columns) {
+  std::vector<Phrase> lines;
   for (const std::string_view label : {"Sends", "Handlers"}) {
     const auto start = gap.find(format(" {}: ", label));
     if (start == std::string::npos) continue;
@@ -44,7 +45,7 @@ std::vector<std::string> unrun_code_lines(std::string gap, std::size_t columns) 
     if (gap.size() - start > columns) {
       for (auto& place : places) place.erase(0, place.rfind('/') + 1);
     }
-    lines.insert(lines.begin(), line_of_items(label, places, ", ", columns));
+    lines.insert(lines.begin(), line_of_items(Phrase::translatable(label), places, ", ", columns));
     gap.resize(start);
   }
   lines.insert(lines.begin(), readable(gap));
@@ -74,21 +75,22 @@ void add_covers(Covers& all, const Covers& more) {
   }
 }
 
-std::vector<std::string> covers_lines(const Covers& covers, std::size_t columns) {
+std::vector<Phrase> covers_lines(const Covers& covers, std::size_t columns) {
   if (covers.files.empty()) return {};
-  std::vector<std::string> lines;
+  std::vector<Phrase> lines;
   auto left_out = covers.left_out;
   if (const auto gap = std::ranges::find_if(left_out, is_unrun_code_gap); gap != left_out.end()) {
     lines = unrun_code_lines(*gap, columns);
     left_out.erase(gap);
   }
   if (covers.files.front() != no_other_file)
-    lines.push_back(line_of_items("Covers", covers.files, ", ", columns));
+    lines.push_back(line_of_items(Phrase("Covers"), covers.files, ", ", columns));
   if (!covers.guessed.empty())
-    lines.push_back(line_of_items("Guessed", covers.guessed, "; ", columns));
-  if (!left_out.empty()) lines.push_back(line_of_items("Left out", left_out, "; ", columns));
+    lines.push_back(line_of_items(Phrase("Guessed"), covers.guessed, "; ", columns));
+  if (!left_out.empty())
+    lines.push_back(line_of_items(Phrase("Left out"), left_out, "; ", columns));
   if (!covers.notices.empty())
-    lines.push_back(line_of_items("Notice", covers.notices, "; ", columns));
+    lines.push_back(line_of_items(Phrase("Notice"), covers.notices, "; ", columns));
   return lines;
 }
 

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "sim/base/fields.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 
@@ -35,7 +36,7 @@ struct Covers {
 void add_covers(Covers& all, const Covers& more);
 
 /// A line each for files, guesses, what was left out, and notices. Empty ones are left out, and lists are shortened to `columns`.
-std::vector<std::string> covers_lines(const Covers& covers, std::size_t columns = 200);
+std::vector<Phrase> covers_lines(const Covers& covers, std::size_t columns = 200);
 
 /// The same parts in full, with an indented line for each item.
 std::string covers_list(const Covers& covers);

@@ -7,6 +7,7 @@
 
 #include "reports/harm_kind.h"
 #include "sim/base/fields.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 
@@ -14,10 +15,10 @@ struct Diagnosis {
   HarmKind harm = HarmKind::none;
   std::string where{};
   CauseEvidence evidence{};
-  std::string cause{};
+  Phrase cause{};
 
   // The results of experiments.
-  std::vector<std::string> faults{};     // the harm needs each of them
+  std::vector<Phrase> faults{};          // the harm needs each of them
   std::vector<std::string> workloads{};  // likewise
   std::vector<std::string> cure{};       // assignments for --set that end the harm
   std::uint64_t seed = 0;

@@ -6,6 +6,8 @@
 #include <string>
 #include <string_view>
 
+#include "sim/base/phrase.h"
+
 namespace logquake::report {
 
 enum class DoubtKind : std::uint8_t {
@@ -25,7 +27,7 @@ constexpr std::string_view name_of(DoubtKind kind) {
 
 struct Doubt {
   DoubtKind kind = DoubtKind::not_checked;
-  std::string why;
+  Phrase why;
 };
 
 }  // namespace logquake::report

@@ -7,6 +7,7 @@
 
 #include "reports/harm.h"
 #include "reports/harm_kind.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::report {
@@ -21,8 +22,8 @@ struct FlowCause {
   Harm harm = Harm::loss;
   std::int64_t count = 0;
   /// The setting or fault, in a few words: "acks=1". Empty where the ledger knows of none.
-  std::string allowed_by{};
-  std::string why{};  // one sentence
+  Phrase allowed_by{};
+  Phrase why{};  // one sentence
   /// An earlier flow counts the same items: a group never reads what the topic has lost. Also
   /// set for the lag of a group that the run does not wait for. Headlines leave such causes out.
   bool is_upstream = false;
@@ -38,8 +39,8 @@ struct FlowCause {
 /// Each item that went in is in exactly one of the six columns.
 struct Flow {
   PipelineStage kind = PipelineStage::none;
-  std::string from;                   // "topic orders"
-  std::string to;                     // "group billing"
+  Phrase from;                        // "topic orders"
+  Phrase to;                          // "group billing"
   std::string unit;                   // singular: "acknowledged record", "row", "confirmed message"
   std::vector<std::string> scopes{};  // see topic_scope()
 
@@ -53,7 +54,7 @@ struct Flow {
 
   std::vector<FlowCause> causes{};
   /// Why the ledger cannot follow this flow. Its counts are then zero and mean nothing.
-  std::string not_checked{};
+  Phrase not_checked{};
   /// The columns of a copy whose values are not compared.
   std::vector<std::string> not_compared{};
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "reports/flow.h"
+#include "sim/base/phrase.h"
 #include "sim/base/time.h"
 
 namespace logquake::report {
@@ -24,9 +25,9 @@ constexpr std::string_view name_of(LinkState state) {
 }
 
 struct LinkStatus {
-  std::string link;  // "sink orders"
+  Phrase link;  // "sink orders"
   LinkState state = LinkState::working;
-  std::string error{};  // its own, or what it waits for
+  Phrase error{};  // its own, or what it waits for
   Instant since{};
   // Evidence for the judge; not stored.
   Instant last_error{};
@@ -35,8 +36,8 @@ struct LinkStatus {
   bool needs_backlog = false;  // to count as dead, as where other members can take over
   bool has_backlog = false;    // also where no flow shows it
   // The judge's result.
-  std::string allowed_by{};  // the setting or fault behind the error, if that is known
-  bool is_dead = false;      // it moves no more data until an operator intervenes
+  Phrase allowed_by{};   // the setting or fault behind the error, if that is known
+  bool is_dead = false;  // it moves no more data until an operator intervenes
 };
 
 }  // namespace logquake::report

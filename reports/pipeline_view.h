@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "sim/base/fields.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 
@@ -18,7 +19,7 @@ struct ShownSetting {
 };
 
 struct PipelinePart {
-  std::string name;  // "topic orders", "group billing"
+  Phrase name;  // "topic orders", "group billing"
   bool is_store = false;
   std::string host{};  // "cluster" for a topic: a guess about the host is one about this part
   std::vector<ShownSetting> settings{};

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 namespace {
@@ -232,8 +233,11 @@ std::string grouped(std::int64_t number) {
   return out;
 }
 
-std::string counted(std::int64_t number, std::string_view noun) {
-  return format("{} {}{}", grouped(number), noun, number == 1 ? "" : "s");
+Phrase counted(std::int64_t number, std::string_view noun) {
+  std::string word(noun);  // A stored unit may be any text.
+  std::erase_if(word, [](char each) { return each == '{' || each == '}'; });
+  const auto phrase = Phrase::filled("{} " + word, {grouped(number)});
+  return number == 1 ? phrase : phrase.spelt(phrase.text() + 's');
 }
 
 std::string seconds_text(Instant at) {
@@ -241,15 +245,15 @@ std::string seconds_text(Instant at) {
   return format("{}.{:03}s", count / 1'000'000'000, count % 1'000'000'000 / 1'000'000);
 }
 
-std::string rounded_text(Duration duration) {
+Phrase rounded_text(Duration duration) {
   const auto count = duration.count();
-  if (count < 1'000'000) return format("{} us", count / 1'000);
-  if (count < 1'000'000'000) return format("{} ms", count / 1'000'000);
+  if (count < 1'000'000) return Phrase("{} us", count / 1'000);
+  if (count < 1'000'000'000) return Phrase("{} ms", count / 1'000'000);
   if (count < 60'000'000'000)
-    return format("{}.{} s", count / 1'000'000'000, count % 1'000'000'000 / 100'000'000);
+    return Phrase("{}.{} s", count / 1'000'000'000, count % 1'000'000'000 / 100'000'000);
   const auto seconds = count / 1'000'000'000;
-  return seconds % 60 == 0 ? format("{} min", seconds / 60)
-                           : format("{} min {} s", seconds / 60, seconds % 60);
+  return seconds % 60 == 0 ? Phrase("{} min", seconds / 60)
+                           : Phrase("{} min {} s", seconds / 60, seconds % 60);
 }
 
 }  // namespace logquake::report

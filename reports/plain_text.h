@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "sim/base/phrase.h"
 #include "sim/base/time.h"
 
 namespace logquake::report {
@@ -54,13 +55,13 @@ std::string padded(std::string_view text, std::size_t columns);
 /// "12,345,678".
 std::string grouped(std::int64_t number);
 
-/// "1 fault", "3 faults".
-std::string counted(std::int64_t number, std::string_view noun);
+/// Returns "1 fault" or "3 faults". The template is "{} fault".
+Phrase counted(std::int64_t number, std::string_view noun);
 
 /// "12.345s": seconds with milliseconds, since the start of the run.
 std::string seconds_text(Instant at);
 
 /// "3 min 20 s", "4.2 s", "120 ms": rounded for a person.
-std::string rounded_text(Duration duration);
+Phrase rounded_text(Duration duration);
 
 }  // namespace logquake::report

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 
@@ -38,31 +39,32 @@ std::string_view name_of(StruckFault::Trigger trigger) {
   return "untold";
 }
 
-std::string change_text(const RunReport& report) {
+Phrase change_text(const RunReport& report) {
   if (!report.changed_from) return {};
   const auto& then = *report.changed_from;
-  std::string text;
+  std::vector<Phrase> sentences;
   if (then.verdict && *then.verdict != report.verdict) {
-    text = format("The verdict changed: it was {} when recorded, and is {} now. ",
-                  name_of(*then.verdict), name_of(report.verdict));
+    sentences.push_back(Phrase("The verdict changed: it was {} when recorded, and is {} now.",
+                               Phrase::translatable(name_of(*then.verdict)),
+                               Phrase::translatable(name_of(report.verdict))));
   }
   if (then.fingerprint && *then.fingerprint != report.fingerprint && !was_cut_off(report)) {
-    text += format("The fingerprint changed from {} to {}, so this is not the recorded run. ",
-                   hex(*then.fingerprint), hex(report.fingerprint));
+    sentences.push_back(
+        Phrase("The fingerprint changed from {} to {}, so this is not the recorded run.",
+               hex(*then.fingerprint), hex(report.fingerprint)));
   }
   if (then.has_other_scenario) {
-    text += "The scenario has changed since. ";
+    sentences.push_back(Phrase("The scenario has changed since."));
   } else if (then.fingerprint && !was_cut_off(report) &&
              report.verdict != Verdict::nondeterministic) {
     const bool has_programs = report.replay_command.find(" --allow-programs") != std::string::npos;
-    text += format("The scenario is the same: {}logquake has changed since. ",
-                   has_programs ? "a program, a file that it reads, or " : "");
+    sentences.push_back(Phrase("The scenario is the same: {}logquake has changed since.",
+                               has_programs ? Phrase("a program, a file that it reads, or ") : ""));
   }
   if (report.verdict == Verdict::passed &&
       then.verdict.value_or(Verdict::passed) != Verdict::passed)
-    text += "That does not show that the failure is fixed: hunt again. ";
-  if (!text.empty()) text.pop_back();
-  return text;
+    sentences.push_back(Phrase("That does not show that the failure is fixed: hunt again."));
+  return joined(sentences, " ");
 }
 
 bool was_cut_off(const RunReport& report) {

@@ -20,6 +20,7 @@
 #include "reports/pipeline_view.h"
 #include "reports/seen_program.h"
 #include "reports/threads.h"
+#include "sim/base/phrase.h"
 #include "sim/base/time.h"
 #include "sim/network/message_recorder.h"
 #include "sim/trace/trace.h"
@@ -42,27 +43,27 @@ std::string_view name_of(Verdict verdict);
 struct Promise {
   std::string checker;  // "acked-records-survive"
   std::string clause;   // "K-INV-1"; may be empty
-  std::string summary;  // what was judged, one line
+  Phrase summary;       // what was judged, one line
 };
 
 /// What went against the naive expectation and is excused by a clause.
 struct Anomaly {
   std::string checker;
   std::string clause;
-  std::string message;
+  Phrase message;
   std::int64_t count = 1;
   std::vector<sim::EventId> facts;  // a few examples
   // Of those that a catalogue's excuse allows; a plain Findings::anomaly() leaves them empty.
   std::optional<Harm> harm{};
-  std::string excuse{};      // its name: "kafka.unclean-election"
-  std::string allowed_by{};  // the setting or fault
+  std::string excuse{};  // its name: "kafka.unclean-election"
+  Phrase allowed_by{};   // the setting or fault
   std::vector<std::string> scopes{};
   bool is_internal = false;  // about the platform's own topics, not about the user's data
   std::string unit{};        // what `count` counts, "failed send"; empty: findings of the checker
   /// The same for harm that the ledger may count too, which then wins: "overwritten record".
   std::string item{};
   std::string entry{};  // see FlowCause
-  std::string why{};    // the end of `message`, or else when the excuse applies
+  Phrase why{};         // the end of `message`, or else when the excuse applies
   /// The harm may end, or never reach the user's data, so only a flow fails the run on it. Not stored.
   bool is_indirect = false;
 
@@ -74,7 +75,7 @@ struct Anomaly {
 struct Violation {
   std::string checker;
   std::string clause;
-  std::string message;
+  Phrase message;
   Instant at{};
   std::vector<sim::EventId> facts;
   std::string detail;         // lines to be shown as they are, below the message; may be empty
@@ -98,8 +99,8 @@ struct StruckFault {
     healing,  // the end of all others: it stays for good
   };
 
-  std::string sentence;  // "broker-1 loses power"
-  std::string when;      // "on the 3rd broker.isr-shrank of partition=orders-0"
+  Phrase sentence;  // "broker-1 loses power"
+  Phrase when;      // "on the 3rd broker.isr-shrank of partition=orders-0"
   Instant at{};
   std::string node;   // whom it struck; empty where it is no single node
   sim::EventId fact;  // the fact that states it; zero where none was stated
@@ -115,7 +116,7 @@ constexpr std::array<StruckFault::Trigger, 5> every(StruckFault::Trigger) {
 /// The faults of a run, without the steps that only end them, such as a restart after a crash.
 struct FaultSummary {
   std::int64_t count = 0;
-  std::string text = "no fault";  // "2 broker crashes and 1 broker power loss within 36 s"
+  Phrase text = Phrase("no fault");  // "2 broker crashes and 1 broker power loss within 36 s"
   LOGQUAKE_FIELDS(count, text);
 };
 
@@ -150,9 +151,8 @@ struct RunReport {
   std::string version;                // of logquake
 
   Verdict verdict = Verdict::passed;
-  std::string
-      stop;  // why the run ended, for a person; more where the verdict is crashed or unknown
-  std::vector<std::string> doubts;  // why a run that broke nothing has proved nothing
+  Phrase stop;  // why the run ended, for a person; more where the verdict is crashed or unknown
+  std::vector<Phrase> doubts;  // why a run that broke nothing has proved nothing
   bool is_idle = false;  // and it was drawn faults that left nothing to judge, not the scenario
   std::uint64_t fingerprint = 0;
   std::int64_t events = 0;        // kernel events and facts
@@ -167,7 +167,7 @@ struct RunReport {
   std::vector<Promise> promises;
   std::vector<Violation> violations;
   std::vector<Anomaly> anomalies;
-  std::vector<std::string> pending;      // what was still missing at the end, and why
+  std::vector<Phrase> pending;           // what was still missing at the end, and why
   std::vector<sim::RecordedFact> facts;  // ascending ids
   std::string replay_command;  // "logquake run NAME --seed 17"; the last line of every failure
   Threads threads{};           // which facts deal with the same thing; the kit says so
@@ -184,7 +184,7 @@ struct RunReport {
 
   std::vector<Flow> flows{};  // the ledger
   /// What real clients asked of a served platform and were refused, a line for each kind.
-  std::vector<std::string> refusals{};
+  std::vector<Phrase> refusals{};
   /// Of a replay whose verdict or fingerprint is not the recorded one.
   std::optional<Recording> changed_from{};
   Covers covers{};
@@ -197,7 +197,7 @@ struct RunReport {
   /// Null unless the effects of a service's inputs were compared. Not stored.
   std::shared_ptr<const Deviations> deviations{};
   /// What to do, in a sentence, by HarmExplanation::harm.
-  std::map<HarmKind, std::string> actions{};
+  std::map<HarmKind, Phrase> actions{};
   /// Each change. Only of recorded runs; not stored.
   std::optional<std::vector<BlockedLinks>> blocked_links{};
   bool attacks_first_start =
@@ -207,7 +207,7 @@ struct RunReport {
 };
 
 /// "The verdict changed: ..." for such a replay; empty for every other run.
-std::string change_text(const RunReport& report);
+Phrase change_text(const RunReport& report);
 
 /// Whether the process was interrupted or died. It has no fingerprint, and its counts are those of
 /// its trace file.

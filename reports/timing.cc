@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/base/hot.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 namespace {
@@ -125,7 +126,7 @@ void TimingMeter::waited(Instant began, Instant until, std::size_t lane) {
   add_if_stalled(timing_, {std::max(began, lanes_[lane].last_success), until});
 }
 
-Timing TimingMeter::timing(std::string from, std::string to, std::vector<std::string> links) const {
+Timing TimingMeter::timing(Phrase from, Phrase to, std::vector<std::string> links) const {
   auto result = timing_;
   result.from = std::move(from);
   result.to = std::move(to);

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/base/phrase.h"
 #include "sim/base/time.h"
 
 namespace logquake::report {
@@ -73,8 +74,8 @@ struct TimingEvidence {
 /// The measurements of one kind of write, or of one flow from end to end.
 struct Timing {
   bool is_write = false;
-  std::string from{};  // as in Flow
-  std::string to{};
+  Phrase from{};  // as in Flow
+  Phrase to{};
   Latencies latency{};
   std::vector<StallPeriod> stalls{};
   TimingEvidence evidence{};
@@ -113,7 +114,7 @@ class TimingMeter {
   /// An operation without a result: its client died, or the run ended.
   void waited(Instant began, Instant until, std::size_t lane = 0);
 
-  Timing timing(std::string from, std::string to, std::vector<std::string> links = {}) const;
+  Timing timing(Phrase from, Phrase to, std::vector<std::string> links = {}) const;
 
  private:
   struct LaneState {

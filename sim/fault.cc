@@ -6,6 +6,8 @@
 
 #include "sim/base/format.h"
 #include "sim/base/hash.h"
+#include "sim/base/phrase.h"
+#include "sim/base/text.h"
 #include "sim/random.h"
 
 namespace logquake::sim {
@@ -88,21 +90,22 @@ std::optional<Duration> duration_of(const Fault& fault) {
   return found;
 }
 
-std::string sentence_of(const Trigger& trigger) {
-  if (const auto* at = std::get_if<AtInstant>(&trigger))
-    return format("at {}", to_text(at->since_start));
+Phrase sentence_of(const Trigger& trigger) {
+  if (const auto* at = std::get_if<AtInstant>(&trigger)) return Phrase("at {}", at->since_start);
   if (const auto* after = std::get_if<AfterStep>(&trigger)) {
-    return format("{} after step {}", to_text(after->delay), after->step);
+    return Phrase("{} after step {}", after->delay, after->step);
   }
   const auto& on = std::get<OnFact>(trigger);
-  std::string where;
-  for (const auto& [field, value] : on.where)
-    where += format("{}{}={}", where.empty() ? " of " : ", ", field, value);
-  if (on.since > Duration::zero()) where += format(" since {}", to_text(on.since));
-  if (on.until) where += format(" until {}", to_text(*on.until));
+  std::vector<std::string> fields;
+  for (const auto& [field, value] : on.where) fields.push_back(format("{}={}", field, value));
+  auto event =
+      fields.empty() ? Phrase(on.kind) : Phrase("{} {}", on.kind, Phrase("of {}", joined(fields)));
+  if (on.since > Duration::zero()) event = Phrase("{} since {}", event, on.since);
+  if (on.until) event = Phrase("{} until {}", event, *on.until);
   if (on.each && on.occurrence == 0)
-    return format("on any {}{}, each with chance {}", on.kind, where, to_string(*on.each));
-  return format("on the {} {}{}", ordinal(on.occurrence), on.kind, where);
+    return Phrase("on any {}, each with chance {}", event, to_string(*on.each));
+  return Phrase("on the {} {}", Phrase("number {}", on.occurrence).spelt(ordinal(on.occurrence)),
+                event);
 }
 
 std::vector<int> numbers_of(const FaultPlan& plan) {

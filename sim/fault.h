@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "sim/base/phrase.h"
 #include "sim/base/ratio.h"
 #include "sim/base/time.h"
 #include "sim/faults/clock_faults.h"
@@ -61,7 +62,7 @@ bool only_undoes(const Fault& fault);
 std::optional<Duration> duration_of(const Fault& fault);
 /// The description for output: "network partition: broker-1 is isolated for 5s". A kind's own
 /// `sentence()` is hashed into the fingerprint instead, and must never be reworded.
-std::string sentence_of(const Fault& fault);
+Phrase sentence_of(const Fault& fault);
 
 // ---- when a fault strikes ----
 struct AtInstant {
@@ -84,7 +85,7 @@ struct AfterStep {
 };
 using Trigger = std::variant<AtInstant, OnFact, AfterStep>;
 /// "at 30s", "on the 3rd broker.isr-shrank of partition=orders-0", "2s after step 1".
-std::string sentence_of(const Trigger& trigger);
+Phrase sentence_of(const Trigger& trigger);
 
 struct FaultStep {
   Trigger when;

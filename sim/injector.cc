@@ -19,7 +19,7 @@ namespace {
 
 // The fault as the fingerprint has it; output uses sentence_of().
 std::string hashed_text_of(const Fault& fault) {
-  return std::visit([](const auto& kind) { return kind.sentence(); }, fault);
+  return std::visit([](const auto& kind) -> std::string { return kind.sentence(); }, fault);
 }
 
 // Why the fault, with its targets settled, can strike nobody; empty where it can.

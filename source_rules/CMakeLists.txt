@@ -21,5 +21,6 @@ logquake_test(source_rules
     quotes_test.cc
     rules_test.cc
     source_rules_test.cc
+    translations_test.cc
     wording_test.cc
-  LIBRARIES logquake_source_rules)
+  LIBRARIES logquake_source_rules logquake::reports)

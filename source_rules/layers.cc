@@ -60,8 +60,9 @@ constexpr auto layers = std::to_array<Layer>({
     {"reports/secrets", "sim/base"},
     {"reports/judge", "reports sim sim/base"},
     {"reports/story", "reports sim sim/base"},
-    {"reports/text", "reports/judge reports/story reports sim sim/base"},
-    {"reports/machine", "reports/judge reports sim sim/base"},
+    {"reports/locales", "reports sim sim/base"},
+    {"reports/text", "reports/judge reports/locales reports/story reports sim sim/base"},
+    {"reports/machine", "reports/judge reports/locales reports sim sim/base"},
     {"reports/html", "reports/* sim sim/base"},
     {"models/protocol", "sim sim/base"},
     {"models/zookeeper/wire", "sim sim/base"},
@@ -283,7 +284,7 @@ constexpr auto layers = std::to_array<Layer>({
     {"conformance/zookeeper", "models/zookeeper models/zookeeper/* sim sim/base"},
     {"benchmarks", "ALL"},
     {"examples", "logquake ALL"},
-    {"source_rules", "sim/base"},
+    {"source_rules", "reports/locales sim/base"},
 });
 
 bool lies_in(std::string_view path, std::string_view folder) {
@@ -380,7 +381,7 @@ constexpr std::array<Door, 27> doors{{
     {"xxhash.h", "sim/base/hash.cc", false},
     {"nlohmann/",
      "reports/machine/json_report.cc reports/story/field_values.cc reports/html/page_data.cc "
-     "models/connect/data/json.cc sim/base/json_text.cc "
+     "reports/locales/ models/connect/data/json.cc sim/base/json_text.cc "
      "models/broker/zookeeper/zookeeper_schema.cc "
      "harness/ commands/ scenarios/ importers/ app/",
      true},

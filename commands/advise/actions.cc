@@ -7,25 +7,25 @@
 #include "harness/run/seed_choices.h"
 #include "reports/judge/main_harms.h"
 #include "sim/base/contains.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario::advice {
 namespace {
 
-std::string remedy_for(const Scenario& scenario, const Symptom& symptom) {
+Phrase remedy_for(const Scenario& scenario, const Symptom& symptom) {
   if (!is_traced(symptom)) return {};  // its remedies are only candidates for experiments
   for (const auto& remedy : scenario.kit->remedies(scenario.document, symptom)) {
     if (!remedy.changes.empty())
-      return format("Try {}; `logquake advise` verifies changes.{}", changes_text(remedy.changes),
+      return Phrase("Try {}; `logquake advise` verifies changes.{}", changes_text(remedy.changes),
                     remedy.needs_code_change ? " " + remedy.note : "");
   }
   return {};
 }
 
-std::string action_for(const Scenario& scenario, const report::MainHarm& harm) {
+Phrase action_for(const Scenario& scenario, const report::MainHarm& harm) {
   if (harm.kind == report::HarmKind::violation)
-    return "`logquake shrink` with this run's folder finds the few faults that it needs.";
+    return Phrase("`logquake shrink` with this run's folder finds the few faults that it needs.");
   // A dead link's failed task, its stall and its backlog each have their own entry.
   std::vector<Symptom> symptoms;
   for (const auto& each : harm.findings) {
@@ -34,7 +34,7 @@ std::string action_for(const Scenario& scenario, const report::MainHarm& harm) {
   for (const auto& symptom : symptoms) {
     if (auto remedy = remedy_for(scenario, symptom); !remedy.empty()) return remedy;
   }
-  const std::string search = "`logquake advise` searches for a setting that ends it.";
+  const auto search = Phrase("`logquake advise` searches for a setting that ends it.");
   const auto note = code_change_for(scenario, symptoms);
   // How to get a dead link going again does not say why it stopped.
   return note.empty() ? search : harm.dead_link != nullptr ? search + " " + note : note;
@@ -42,20 +42,20 @@ std::string action_for(const Scenario& scenario, const report::MainHarm& harm) {
 
 }  // namespace
 
-std::string changes_text(const std::vector<SettingChange>& changes) {
+Phrase changes_text(const std::vector<SettingChange>& changes) {
   std::vector<std::string> settings;
-  std::vector<std::string> parts;
+  std::vector<Phrase> parts;
   for (const auto& change : changes) {
     if (contains(settings, change.setting)) continue;
     settings.push_back(change.setting);
     const auto others = std::ranges::count(changes, change.setting, &SettingChange::setting) - 1;
-    parts.push_back(format("{} ({}{})", change.setting, change.owner,
-                           others > 0 ? format(" and {} more", others) : ""));
+    parts.push_back(Phrase("{} ({}{})", change.setting, change.owner,
+                           others > 0 ? Phrase(" and {} more", others) : ""));
   }
-  return joined(parts, parts.size() == 2 ? " and " : ", ");
+  return joined(parts, parts.size() == 2 ? Phrase(" and ") : ", ");
 }
 
-std::string code_change_for(const Scenario& scenario, const std::vector<Symptom>& symptoms) {
+Phrase code_change_for(const Scenario& scenario, const std::vector<Symptom>& symptoms) {
   for (const auto& symptom : symptoms) {
     for (const auto& remedy : scenario.kit->remedies(scenario.document, symptom)) {
       if (remedy.changes.empty()) return remedy.note;

@@ -13,6 +13,7 @@
 #include "reports/flow.h"
 #include "reports/pipeline_view.h"
 #include "reports/question.h"
+#include "sim/base/phrase.h"
 #include "sim/base/time.h"
 
 namespace logquake::scenario::advice {
@@ -51,7 +52,7 @@ struct Example {
 struct Fix {
   Symptom symptom;
   std::vector<SettingChange> changes{};
-  std::vector<std::string> notes{};
+  std::vector<Phrase> notes{};
   Frequency runs{};                  // with the symptom
   std::int64_t still_harmed = 0;     // failing runs that keep the harm, for whatever cause
   std::vector<Frequency> effects{};  // on every kind of harm, whatever its cause
@@ -70,7 +71,7 @@ struct Fix {
 /// Changes that end a harm only under the faults and the load that were tried.
 struct Postponement {
   std::vector<SettingChange> changes{};
-  std::string returns_if{};  // see HarderResult
+  Phrase returns_if{};  // see HarderResult
   LOGQUAKE_FIELDS(changes, returns_if);
 };
 

@@ -86,7 +86,7 @@ void add_needs(Entry& entry, const std::optional<Example>& example, const Advice
   auto needs = example->workloads;
   // "1 run-sql action" would not say which.
   needs.insert(needs.begin(),
-               example->faults.size() == 1 ? example->faults.front() : example->needs.text);
+               example->faults.size() == 1 ? example->faults.front() : example->needs.text.text());
   if (example->shrunk)
     entry.add(Label::needs,
               format("{} (cause {})", joined(needs, "; "), name_of(example->evidence)));

@@ -86,8 +86,7 @@ class Adviser {
   }
 
   void name_first_start_harms() {
-    const auto note = [this](const Symptom& symptom, const Sample& sample,
-                             std::vector<std::string>& notes) {
+    const auto note = [this](const Symptom& symptom, const Sample& sample, auto& notes) {
       const auto runs = runs_with(sample, symptom);
       const auto is_early = [this](const Observation* seen) {
         return !seen->faults.empty() &&

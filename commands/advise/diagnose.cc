@@ -13,7 +13,7 @@
 #include "harness/run/concrete.h"
 #include "harness/run/failure.h"
 #include "reports/judge/judge.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario::advice {
@@ -41,7 +41,7 @@ std::optional<Symptom> subject_in(const Sample& first, const DiagnosisRequest& r
 
 /// The faults of `smaller`, with the times that the timeline of `run` shows. A fault that waits for
 /// an event strikes at another time once the faults before it are dropped.
-std::vector<std::string> as_in_the_run(const Observation& smaller, const Observation& run) {
+std::vector<Phrase> as_in_the_run(const Observation& smaller, const Observation& run) {
   auto faults = smaller.faults;
   if (faults.size() != smaller.struck.size() || run.faults.size() != run.struck.size())
     return faults;
@@ -65,7 +65,8 @@ class Diagnostician {
         found_{.harm = request.harm,
                .where = symptom_.where,
                .evidence = report::CauseEvidence::unknown,
-               .cause = "the experiments did not finish; `logquake advise --shrink` has more runs.",
+               .cause = Phrase(
+                   "the experiments did not finish; `logquake advise --shrink` has more runs."),
                .seed = request.seed} {}
 
   TestedHarm run() && {
@@ -97,16 +98,13 @@ class Diagnostician {
     auto needs =
         found_.faults.size() > 3 ? std::vector{witness->run->fault_summary.text} : found_.faults;
     needs.insert(needs.end(), found_.workloads.begin(), found_.workloads.end());
-    if (needs.empty()) {
-      found_.cause = "it needs no fault.";
-    } else {
-      found_.cause = format("it needs {}{}.",
-                            found_.faults.empty()       ? "no fault, but "
-                            : found_.faults.size() == 1 ? "this fault: "
-                                                        : "these faults: ",
-                            joined(needs, "; "));
-    }
-    if (is_waiting(symptom_)) found_.cause += " The data flows again within a minute after that.";
+    const auto all = joined(needs, "; ");
+    found_.cause = needs.empty()               ? Phrase("it needs no fault.")
+                   : found_.faults.empty()     ? Phrase("it needs no fault, but {}.", all)
+                   : found_.faults.size() == 1 ? Phrase("it needs this fault: {}.", all)
+                                               : Phrase("it needs these faults: {}.", all);
+    if (is_waiting(symptom_))
+      found_.cause += Phrase(" The data flows again within a minute after that.");
     if (!needs.empty() || is_traced(symptom_)) found_.evidence = report::CauseEvidence::tested;
     return witness;
   }
@@ -119,7 +117,7 @@ class Diagnostician {
     if (!fix || fix->runs.after > 0 || fix->still_harmed > 0) return;
     accept(fix->changes, fix->holds_when_harder);
     for (const auto& note : fix->notes) {
-      if (action_.find(note) == std::string::npos) action_ += " " + note;
+      if (action_.text().find(note.text()) == std::string::npos) action_ += " " + note;
     }
   }
 
@@ -142,13 +140,13 @@ class Diagnostician {
     const auto settings = changes_text(changes);
     const auto note = code_change_for(scenario_, {symptom_});
     if (holds_when_harder) {
-      action_ = format(
+      action_ = Phrase(
           "Set {}. That ends it in this run, also with ten times the faults' length or the load.",
           settings);
     } else if (symptom_.kind == report::HarmKind::outage && !run_.has_dead_link) {
-      action_ = format("Set {}. That helps in this run; longer faults were not tried.", settings);
+      action_ = Phrase("Set {}. That helps in this run; longer faults were not tried.", settings);
     } else {
-      action_ = format(
+      action_ = Phrase(
           "{}{} ends it in this run; `logquake advise` tests that with longer faults and more "
           "load.",
           note.empty() ? "" : note + " ", settings);
@@ -161,7 +159,7 @@ class Diagnostician {
   void advise_without_cure() {
     if (!postponed_) return;
     const auto note = code_change_for(scenario_, {symptom_});
-    action_ = format("{}{} only postpones it: it returns {}.", note.empty() ? "" : note + " ",
+    action_ = Phrase("{}{} only postpones it: it returns {}.", note.empty() ? "" : note + " ",
                      changes_text(postponed_->changes), postponed_->returns_if);
   }
 
@@ -171,7 +169,7 @@ class Diagnostician {
   const Observation& run_;
   const DiagnosisRequest& request_;
   report::Diagnosis found_;
-  std::string action_;
+  Phrase action_;
   std::optional<Postponement> postponed_;
 };
 

@@ -8,6 +8,7 @@
 
 #include "commands/advise/experiments.h"
 #include "reports/diagnosis.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::advice {
 
@@ -26,7 +27,7 @@ struct DiagnosisRequest {
 
 struct TestedHarm {
   report::Diagnosis diagnosis;
-  std::string action{};  // empty: the experiments say nothing about that
+  Phrase action{};  // empty: the experiments say nothing about that
 };
 
 /// Nothing if a repetition without `forbid` lacks the harm. The result does not depend on `jobs`.

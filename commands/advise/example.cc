@@ -19,7 +19,7 @@ std::optional<Example> example_of(Experiments& experiments, const Symptom& sympt
     return Example{
         seen->run.seed,
         name,
-        seen->faults,
+        texts_of(seen->faults),
         seen->fault_summary,
         {},
         is_traced(symptom) ? report::CauseEvidence::traced : report::CauseEvidence::unknown,
@@ -29,7 +29,8 @@ std::optional<Example> example_of(Experiments& experiments, const Symptom& sympt
   if (!witness) return std::nullopt;
 
   for (auto& file : files_of_scenario(witness->scenario, name)) files.push_back(std::move(file));
-  Example example{seen->run.seed, name, witness->run->faults, witness->run->fault_summary};
+  Example example{seen->run.seed, name, texts_of(witness->run->faults),
+                  witness->run->fault_summary};
   example.evidence = is_traced(symptom)         ? report::CauseEvidence::traced
                      : experiments.is_stopped() ? report::CauseEvidence::unknown
                                                 : report::CauseEvidence::tested;

@@ -11,7 +11,7 @@
 #include "harness/process/run_all.h"
 #include "harness/run/concrete.h"
 #include "harness/scenario/without_bans.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/schedule/spare_stacks.h"
 
 namespace logquake::scenario::advice {
@@ -32,7 +32,7 @@ Observation observe(const RunResult& result) {
     seen.arrived[flow.from + " -> " + flow.to] += flow.delivered + flow.duplicated + flow.stale;
   }
   for (const auto& fault : result.report.faults)
-    seen.faults.push_back(format("{} at {} s", fault.sentence, fault.at.time_since_epoch() / 1s));
+    seen.faults.push_back(Phrase("{} at {} s", fault.sentence, fault.at.time_since_epoch() / 1s));
   for (const auto& fault : result.struck) seen.struck.push_back(static_cast<int>(fault.step));
   return seen;
 }
@@ -219,7 +219,7 @@ void Experiments::execute(const std::vector<Job>& jobs) {
     const auto seen =
         observe(run(*job.scenario,
                     {.seed = job.seed, .spare_stacks = &stacks, .checks_models = checks_models_}));
-    return json_line(seen) + "\n" + to_line(seen.run);
+    return json_line(seen, JsonWriter::Phrases::with_templates) + "\n" + to_line(seen.run);
   };
   const auto keep = [&](std::uint64_t number, const Result<std::string>& lines) {
     const auto& [own, seed, script] = jobs[missing[number]];

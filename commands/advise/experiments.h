@@ -13,6 +13,7 @@
 #include "harness/hunt/hunted_run.h"
 #include "harness/scenario/remedy.h"
 #include "harness/scenario/scenario.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::advice {
 
@@ -26,7 +27,7 @@ struct Observation {
   HuntedRun run;
   std::vector<Symptom> symptoms;
   std::map<std::string, std::int64_t> arrived;  // by flow
-  std::vector<std::string> faults;
+  std::vector<Phrase> faults;
   std::vector<int> struck;  // numbers of steps
   Sets sets;
   report::FaultSummary fault_summary{};

@@ -8,6 +8,7 @@
 #include "commands/advise/trigger.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario::advice {
@@ -80,7 +81,8 @@ std::optional<Fix> FixSearch::sweep(const Observation& example, bool uses_catalo
                         !experiments_.configuration({})->mix.families.empty();
   Sweep sweep(experiments_, target_, uses_catalogue, *witness, is_minor ? 6 : 150);
   while (auto cure = sweep.next()) {
-    chosen_ = {{std::move(cure->changes), "Found by experiment; size the value for your load."}};
+    chosen_ = {
+        {std::move(cure->changes), Phrase("Found by experiment; size the value for your load.")}};
     witnesses_ = first_of(failing_);
     if (cure->confirmed_seeds == 0 && failing_.size() < fewest_runs_for_a_guess) {
       attempts_.note("Too rare to verify a fix; use more --seeds.");

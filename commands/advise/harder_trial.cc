@@ -8,6 +8,7 @@
 #include "harness/scenario/tunable_kit.h"
 #include "reports/judge/causes.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::advice {
 namespace {
@@ -24,11 +25,11 @@ class HarderTrial {
                           !witness_.run->has_dead_link && report::is_mere_delay(target_.entry);
     if (is_delay || is_waiting(target_)) return {.is_complete = false};
     if (misses_old_rows()) {
-      result_.returns_if = "if rows are older than the log: they never arrive";
+      result_.returns_if = Phrase("if rows are older than the log: they never arrive");
     } else if (returns_in(with_longer_faults(scenario.document, scenario.plan, scenario.length))) {
-      result_.returns_if = "if the faults last ten times as long";
+      result_.returns_if = Phrase("if the faults last ten times as long");
     } else if (returns_in(with_more_load(scenario.document))) {
-      result_.returns_if = "under ten times the load";
+      result_.returns_if = Phrase("under ten times the load");
     }
     return result_;
   }

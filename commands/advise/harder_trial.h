@@ -5,12 +5,13 @@
 #include <vector>
 
 #include "commands/advise/experiments.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::advice {
 
 struct HarderResult {
   /// "if the faults last ten times as long"; empty if the harm did not come back.
-  std::string returns_if{};
+  Phrase returns_if{};
   bool is_complete = true;  // false: a run did not finish, or was beyond the budget
 };
 

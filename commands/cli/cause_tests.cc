@@ -15,6 +15,7 @@
 #include "harness/scenario/real_servers.h"
 #include "reports/judge/main_harms.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -85,7 +86,7 @@ void test_worst_harm(const Scenario& scenario, const sim::Strategy& strategy, Du
   if (is_tested || !advice::is_traced(*subject)) report.experiments = {tested->diagnosis};
   for (auto& anomaly : report.anomalies) {
     if (is_tested && harm == report::HarmKind::outage && anomaly.entry == "run.unknown")
-      anomaly.allowed_by = "cause tested";
+      anomaly.allowed_by = Phrase("cause tested");
   }
 }
 

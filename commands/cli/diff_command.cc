@@ -17,6 +17,7 @@
 #include "reports/plain_text.h"
 #include "sim/base/describe.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -150,8 +151,8 @@ std::string page_of(const RunOfScenario& first, const RunOfScenario& second,
   report::PageOptions options{.size = page_size_of(settings),
                               .scenario = carried(files_of_scenario(first.scenario))};
   options.other = beside(first, second, comparison);
-  options.other->own_title = {"first run", "첫 번째 실행"};
-  options.other->title = {"second run", "두 번째 실행"};
+  options.other->own_title = Phrase("first run");
+  options.other->title = Phrase("second run");
   return report::html_page(first.report, cited_clauses(first.report, &catalog),
                            views_of(*first.scenario.kit), options);
 }

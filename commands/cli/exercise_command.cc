@@ -10,6 +10,7 @@
 #include "harness/document/document.h"
 #include "sim/base/display_width.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -45,7 +46,7 @@ class ExerciseCopy {
     print("\n");
     point_to_packages();
     point_to_check();
-    point({"edit", "고칠 파일"}, path_of(exercise_source));
+    point(Phrase("edit"), path_of(exercise_source));
     point_to_hint();
     return 0;
   }
@@ -57,29 +58,27 @@ class ExerciseCopy {
 
   int reset() const {
     if (!copy_project(true)) return exit_harness_trouble;
-    say({folder_ + " was reset to its original content.",
-         folder_ + " 폴더를 처음 상태로 되돌렸습니다."});
+    say(Phrase("{} was reset to its original content.", folder_));
     return 0;
   }
 
   int solution() const {
     if (progress_.of(exercise_.name).tries == 0) {
-      say({"Try your own fix first.", "먼저 한 번 고쳐서 확인해 보세요."});
+      say(Phrase("Try your own fix first."));
       point_to_check();
       return 1;
     }
     if (!copy(exercise_solution, false)) return exit_harness_trouble;
     say(exercise_.why);
-    point({"solution", "정답 코드"}, path_of(exercise_solution));
-    point({"compare", "비교하기"},
+    point(Phrase("solution"), path_of(exercise_solution));
+    point(Phrase("compare"),
           format("diff -u {} {}", path_of(exercise_source), path_of(exercise_solution)));
     return 0;
   }
 
   int check(const Settings& settings, const Catalog& catalog) {
     if (!has(exercise_source)) {
-      const Bilingual text{"Start the exercise first", "먼저 실습을 시작하세요"};
-      return bad_input(format("{}: {}", text.in(language_), command("")));
+      return bad_input(in(language_, Phrase("Start the exercise first: {}", command(""))));
     }
     // Without its effects file, `test` would accept whatever the service does now.
     if (!copy_project(false)) return exit_harness_trouble;
@@ -110,35 +109,34 @@ class ExerciseCopy {
     return format("logquake lesson {}{}", exercise_.number(), flags);
   }
 
-  void say(const Bilingual& text) const {
-    print(broken_at(text.in(language_), exercise_columns, "") + "\n");
+  void say(const Bilingual& text) const { say(Phrase(text.in(language_))); }
+  void say(const Phrase& text) const {
+    print(broken_at(in(language_, text), exercise_columns, "") + "\n");
   }
-  void point(const Bilingual& label, std::string_view where) const {
-    print(format("  {}{}\n", filled(label.in(language_), 16), where));
+  void point(const Phrase& label, std::string_view where) const {
+    print(format("  {}{}\n", filled(in(language_, label), 16), where));
   }
   void point_to_packages() const {
-    point({"install", "설치하기"}, "python3 -m venv .venv && . .venv/bin/activate");
+    point(Phrase("install"), "python3 -m venv .venv && . .venv/bin/activate");
     point({}, "pip install " + exercise_.packages);
   }
-  void point_to_check() const {
-    point({"check", "확인하기"}, command(" --check --allow-programs"));
-  }
-  void point_to_hint() const { point({"hint", "힌트"}, command(" --hint")); }
+  void point_to_check() const { point(Phrase("check"), command(" --check --allow-programs")); }
+  void point_to_hint() const { point(Phrase("hint"), command(" --hint")); }
 
   void conclude(int code, bool is_free) const {
     print("\n");
     if (is_free) {
-      say({"A run with --free does not count as a solution.", "자유 실험은 해결로 치지 않습니다."});
+      say(Phrase("A run with --free does not count as a solution."));
     } else if (code == 0) {
-      say({"Solved.", "해결했습니다."});
+      say(Phrase("Solved."));
       say(exercise_.why);
     } else if (code == 1) {
-      say({"Not yet. The report shows each step of an order, and what a fault there leaves behind.",
-           "아직입니다. 보고서를 열면 주문 처리의 어느 단계에서 문제가 생기는지 볼 수 있습니다."});
+      say(
+          Phrase("Not yet. The report shows each step of an order, and what a fault there leaves "
+                 "behind."));
       point_to_hint();
     } else {
-      say({"The service could not be tested; the reason is above. If a module is missing:",
-           "서비스를 테스트하지 못했습니다. 위에 나온 이유를 확인하세요. 모듈이 없다고 나오면:"});
+      say(Phrase("The service could not be tested; the reason is above. If a module is missing:"));
       point_to_packages();
     }
   }
@@ -176,10 +174,9 @@ class ExerciseCopy {
     };
     return std::ranges::all_of(exercise_rules, [&](const char* file) {
       if (content_at(path_of(file)) == content_at(exercise_.folder / file)) return true;
-      say({"Only the code may change. Delete this file, and the next check restores it:",
-           "코드만 바꿀 수 있습니다. 다음 파일을 지우고 다시 확인하면 원래대로 복구됩니다:"});
-      point({"changed", "바뀐 파일"}, path_of(file));
-      point({"run it anyway", "마음대로 실험"}, command(" --check --allow-programs --free"));
+      say(Phrase("Only the code may change. Delete this file, and the next check restores it:"));
+      point(Phrase("changed"), path_of(file));
+      point(Phrase("run it anyway"), command(" --check --allow-programs --free"));
       return false;
     });
   }
@@ -196,8 +193,8 @@ int list_exercises(const std::vector<Exercise>& exercises, Language language) {
   if (exercises.empty()) return 0;
   const auto progress = read_exercise_progress();
   if (!progress) return exit_bad_input;
-  const Bilingual heading{"Exercises: repair a real service", "실습: 실제 서비스 고치기"};
-  print(format("\n{} (logquake lesson {})\n", heading.in(language), exercises.front().number()));
+  const auto heading = in(language, Phrase("Exercises: repair a real service"));
+  print(format("\n{} (logquake lesson {})\n", heading, exercises.front().number()));
   std::size_t widest = 0;
   for (const auto& each : exercises) widest = std::max(widest, display_width(each.title()));
   for (const auto& each : exercises) {

@@ -89,13 +89,13 @@ class Lecture {
     }
     if (settings_.solution) {
       if (progress_.of(lesson.name).tries == 0)
-        return not_yet(told(Phrase::check_first, lesson, language_));
+        return not_yet(told(LessonNotice::check_first, lesson, language_));
       print(told_solution(lesson.lesson, language_));
       return 0;
     }
     if (settings_.reset) {
       if (!write_copy(lesson, places)) return cannot_write(places.file);
-      print(told(Phrase::was_reset, lesson, language_));
+      print(told(LessonNotice::was_reset, lesson, language_));
       return 0;
     }
     return teach(lesson, places);
@@ -165,7 +165,7 @@ class Lecture {
   int check(const ShelvedLesson& lesson, const LessonPlaces& places) {
     std::error_code ignored;
     if (!std::filesystem::exists(places.file, ignored)) {
-      print_error(told(Phrase::no_file, lesson, language_));
+      print_error(told(LessonNotice::no_file, lesson, language_));
       return exit_bad_input;
     }
     Problems problems(places.file);
@@ -181,7 +181,7 @@ class Lecture {
     if (settings_.free) return judge(lesson, places, *own, *start);
     if (!repair.foreign.empty())
       return not_yet(told_foreign(lesson.lesson, repair.foreign, language_));
-    if (repair.sets.empty()) return not_yet(told(Phrase::nothing_changed, lesson, language_));
+    if (repair.sets.empty()) return not_yet(told(LessonNotice::nothing_changed, lesson, language_));
     const auto mended = scenario_of(lesson, repair.sets, catalog_, problems);
     return mended ? judge(lesson, places, *mended, *start) : bad_file(problems);
   }
@@ -218,7 +218,7 @@ class Lecture {
       if (!remember()) return exit_harness_trouble;
     }
     print(settings_.free && failure == nullptr
-              ? told(Phrase::free_play_holds, lesson, language_)
+              ? told(LessonNotice::free_play_holds, lesson, language_)
               : told_check(shelf_, lesson, progress_, runs.size(), failure, language_));
     return failure == nullptr ? 0 : 1;
   }

@@ -40,6 +40,7 @@
 #include "reports/text/pipeline_text.h"
 #include "reports/text/text_report.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -90,7 +91,7 @@ void compare(const KeptRun& kept, const Scenario& scenario, const RunRequest& re
   const auto again = run(scenario, {.seed = request.seed, .strategy = request.strategy});
   if (again.report.fingerprint == report.fingerprint) return;
   report.verdict = report::Verdict::nondeterministic;
-  report.stop = format("{}, and a second run has {} (--check-determinism shows where they diverge)",
+  report.stop = Phrase("{}, and a second run has {} (--check-determinism shows where they diverge)",
                        found, report::hex(again.report.fingerprint));
 }
 
@@ -106,7 +107,7 @@ RunResult run_with_programs(const Scenario& scenario, const RunRequest& request,
   const bool was_nondeterministic = kept.expected_verdict == report::Verdict::nondeterministic;
   if (journals.replay != nullptr) {
     if (was_nondeterministic && !has_changed) {
-      report.stop = format(
+      report.stop = Phrase(
           "the journal holds the first of two runs that differed; by itself its verdict is {}",
           name_of(report.verdict));
       report.verdict = report::Verdict::nondeterministic;

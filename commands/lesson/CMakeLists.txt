@@ -11,10 +11,8 @@ add_library(logquake_lesson
   lesson_shelf.cc
   lesson_text.cc
   new_lesson.cc
-  phrasebook.cc
   progress.cc
   repair.cc)
-logquake_embed(logquake_lesson findings.ko.json korean_findings_json)
 add_library(logquake::lesson ALIAS logquake_lesson)
 set_target_properties(logquake_lesson PROPERTIES EXPORT_NAME lesson)
 logquake_public_headers(logquake_lesson)
@@ -27,7 +25,6 @@ logquake_test(hunt
     bilingual_test.cc
     learner_file_test.cc
     lesson_test.cc
-    phrasebook_test.cc
     repair_test.cc
     ../../harness/scenario/trial_kit.cc
   LIBRARIES logquake::lesson)

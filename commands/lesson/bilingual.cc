@@ -2,7 +2,14 @@
 
 #include <algorithm>
 
+#include "reports/locales/catalogue.h"
+#include "sim/base/phrase.h"
+
 namespace logquake::scenario {
+
+std::string in(Language language, const Phrase& phrase) {
+  return language == Language::korean ? report::korean().render(phrase) : phrase.text();
+}
 
 std::string_view code_of(Language language) { return language == Language::korean ? "ko" : "en"; }
 

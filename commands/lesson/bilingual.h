@@ -7,6 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/base/phrase.h"
+
 namespace logquake::scenario {
 
 enum class Language : std::uint8_t { english, korean };
@@ -25,6 +27,9 @@ struct Bilingual {
   }
   bool operator==(const Bilingual&) const = default;
 };
+
+/// Returns one of logquake's own messages in that language.
+std::string in(Language language, const Phrase& phrase);
 
 /// What stands between backticks, in order: must be the same in every language.
 std::vector<std::string> quoted_code(std::string_view text);

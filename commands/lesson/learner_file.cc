@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <set>
 
-#include "commands/lesson/phrasebook.h"
 #include "commands/lesson/repair.h"
 #include "harness/shrink/document_path.h"
 #include "sim/base/display_width.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -56,8 +56,8 @@ std::string korean_comment(std::string_view comment) {
     sentence += (sentence.empty() ? "" : " ") + std::string(comment.substr(2, end - 2));
     comment.remove_prefix(std::min(end + 1, comment.size()));
   }
-  const auto korean = korean_findings().translation_of(sentence);
-  return korean ? format("# {}\n", broken_at(*korean, comment_columns, "# ", 2)) : std::string();
+  const auto korean = in(Language::korean, Phrase::translatable(sentence));
+  return korean == sentence ? "" : format("# {}\n", broken_at(korean, comment_columns, "# ", 2));
 }
 
 }  // namespace
@@ -80,11 +80,10 @@ std::string learner_file(std::string_view file, const Value& document, const Les
   std::set<int> marked;
   for (const auto& path : lesson.may_change) marked.insert(line_to_mark(document, path));
   const bool is_korean = language == Language::korean;
-  std::string text = format(
-      "# {}\n# {} logquake lesson {} --check\n\n",
-      broken_at(lesson.task.in(language), comment_columns, "# ", 2),
-      is_korean ? "표시한 줄만 바꾼 다음 확인하세요:" : "Change the marked lines only, then check:",
-      lesson.number);
+  std::string text =
+      format("# {}\n# {} logquake lesson {} --check\n\n",
+             broken_at(lesson.task.in(language), comment_columns, "# ", 2),
+             in(language, Phrase("Change the marked lines only, then check:")), lesson.number);
   std::size_t start = 0;
   for (int line = 1; start < part.size(); ++line) {
     const auto comment = comment_before(std::string_view(part).substr(start));
@@ -95,8 +94,7 @@ std::string learner_file(std::string_view file, const Value& document, const Les
       continue;
     }
     const auto end = std::min(part.find('\n', start), part.size() - 1) + 1;
-    if (marked.contains(line))
-      text += is_korean ? "# 여기를 바꿔 보세요:\n" : "# You may change this:\n";
+    if (marked.contains(line)) text += in(language, Phrase("# You may change this:\n"));
     text += part.substr(start, end - start);
     start = end;
   }

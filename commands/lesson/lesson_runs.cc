@@ -12,7 +12,7 @@
 #include "harness/run/runner.h"
 #include "reports/machine/json_report.h"
 #include "sim/base/check.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/trace.h"
 
 namespace logquake::scenario {
@@ -72,8 +72,8 @@ std::vector<NamedFile> files_of(const LessonRun& run, const WatchedRun& done,
   const RunOfScenario own{*run.scenario, done.result.report};
   const RunOfScenario other{*page.start, start.result.report};
   options.other = beside(own, other, comparison_of(own, other));
-  options.other->own_title = {"yours", "내 실행"};
-  options.other->title = {"as it was", "원래 실행"};
+  options.other->own_title = Phrase("yours");
+  options.other->title = Phrase("as it was");
   options.other->lesson = page_lesson(page, start.seen);
   return files_of_run(*run.scenario, done.result, options);
 }
@@ -102,7 +102,7 @@ LessonOutput perform(const LessonRun& run, const std::string& directory, const L
     const auto kept = write_directory(directory, files_of(run, done, page));
     if (!kept) return {kept.error().message};
   }
-  LessonOutput output{.report = report::json_report(done.result.report)};
+  LessonOutput output{.report = report::stored_json_report(done.result.report)};
   for (const auto& one : done.seen)
     output.sightings.push_back(
         {one.station, one.at.time_since_epoch(), one.node, one.fact.value()});

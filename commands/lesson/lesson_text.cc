@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <sstream>
 
-#include "commands/lesson/phrasebook.h"
 #include "reports/plain_text.h"
 #include "sim/base/display_width.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -45,14 +45,12 @@ const ShelvedLesson* next_of(const std::vector<ShelvedLesson>& lessons,
 std::string told_next(const std::vector<ShelvedLesson>& lessons, const LearnerProgress& progress,
                       Language language, const ShelvedLesson* from = nullptr) {
   const auto* next = next_of(lessons, progress, from);
-  const bool is_korean = language == Language::korean;
   if (lessons.empty()) {
-    return is_korean
-               ? "레슨을 찾지 못했습니다. LOGQUAKE_LIBRARY에 레슨이 있는 폴더를 적어 주세요.\n"
-               : "No lessons were found. Set LOGQUAKE_LIBRARY to a folder of lessons.\n";
+    return in(language,
+              Phrase("No lessons were found. Set LOGQUAKE_LIBRARY to a folder of lessons.\n"));
   }
-  if (next == nullptr) return is_korean ? "모든 레슨을 마쳤습니다.\n" : "All lessons are done.\n";
-  return format("{} {}\n", is_korean ? "다음 레슨:" : "Next:", command_of(next->lesson));
+  if (next == nullptr) return in(language, Phrase("All lessons are done.\n"));
+  return format("{} {}\n", in(language, Phrase("Next:")), command_of(next->lesson));
 }
 
 /// A value of several lines, such as a handler's steps, is printed below its key.
@@ -94,16 +92,13 @@ LessonPlaces LessonPlaces::of(const ShelvedLesson& lesson) {
 
 std::string told_shelf(const std::vector<ShelvedLesson>& lessons, const LearnerProgress& progress,
                        Language language) {
-  const bool is_korean = language == Language::korean;
   const auto done = std::count_if(lessons.begin(), lessons.end(), [&](const ShelvedLesson& one) {
     return progress.has_solved(one.name);
   });
-  std::string text = at_both_ends(is_korean ? "예상하고, 확인하고, 직접 고쳐 보세요."
-                                            : "Predict what happens, see it, fix it.",
-                                  is_korean ? format("{}개 중 {}개 완료", lessons.size(), done)
-                                            : format("{} of {} done", done, lessons.size()),
-                                  page_columns) +
-                     "\n";
+  std::string text =
+      at_both_ends(in(language, Phrase("Predict what happens, see it, fix it.")),
+                   in(language, Phrase("{} of {} done", done, lessons.size())), page_columns) +
+      "\n";
   std::size_t widest = 0;
   for (const auto& lesson : lessons) widest = std::max(widest, display_width(lesson.title()));
   const std::string* track = nullptr;
@@ -146,28 +141,22 @@ std::string told_prompt(const Lesson& lesson, Language language) {
   std::string letters;
   for (std::size_t at = 0; at < lesson.answers.size(); ++at)
     letters += format("{}{}", at == 0 ? "" : "/", static_cast<char>('a' + at));
-  return format(
-      "{} [{}]: ", language == Language::korean ? "먼저 예상해 보세요" : "What do you expect?",
-      letters);
+  return format("{} [{}]: ", in(language, Phrase("What do you expect?")), letters);
 }
 
 std::string told_way_to_answer(const Lesson& lesson, Language language) {
-  return format("{} {}\n", language == Language::korean ? "답하려면:" : "Answer with:",
-                command_of(lesson, "--answer a"));
+  return format("{} {}\n", in(language, Phrase("Answer with:")), command_of(lesson, "--answer a"));
 }
 
 std::string told_explanation(const ShelvedLesson& lesson, const ShownRun& shown, char answer,
                              Language language) {
-  const bool is_korean = language == Language::korean;
   const auto& said = lesson.lesson;
   const char right = said.right_answer();
   std::string text = "\n";
   if (answer == right) {
-    text += is_korean ? format("맞습니다. 답은 {}입니다.\n\n", right)
-                      : format("Correct: the answer is {}.\n\n", right);
+    text += in(language, Phrase("Correct: the answer is {}.\n\n", right));
   } else {
-    text += is_korean ? format("예상과 다릅니다. 답은 {}입니다.\n\n", right)
-                      : format("Not quite: the answer is {}.\n\n", right);
+    text += in(language, Phrase("Not quite: the answer is {}.\n\n", right));
   }
   for (const auto& sighting : shown.sightings) {
     text += line_of_run(false, sighting.at,
@@ -179,97 +168,79 @@ std::string told_explanation(const ShelvedLesson& lesson, const ShownRun& shown,
                         told_finding(said, shown.report, language));
   }
   const auto places = LessonPlaces::of(lesson);
-  text += "\n" + labelled(is_korean ? "왜 그럴까요?" : "Why?", said.why.in(language));
-  text += "\n" + labelled(is_korean ? "이제 고쳐 보세요:" : "Now fix it:", said.task.in(language));
-  text += pointed(is_korean ? "고칠 파일" : "edit", places.file);
-  text += pointed(is_korean ? "그림으로 보기" : "report", places.start + "/report.html");
-  text += pointed(is_korean ? "확인하기" : "check", command_of(said, "--check"));
-  return text + pointed(is_korean ? "힌트" : "hint", command_of(said, "--hint"));
+  text += "\n" + labelled(in(language, Phrase("Why?")), said.why.in(language));
+  text += "\n" + labelled(in(language, Phrase("Now fix it:")), said.task.in(language));
+  text += pointed(in(language, Phrase("edit")), places.file);
+  text += pointed(in(language, Phrase("report")), places.start + "/report.html");
+  text += pointed(in(language, Phrase("check")), command_of(said, "--check"));
+  return text + pointed(in(language, Phrase("hint")), command_of(said, "--hint"));
 }
 
 std::string told_check(const std::vector<ShelvedLesson>& lessons, const ShelvedLesson& lesson,
                        const LearnerProgress& progress, std::size_t seeds,
                        const report::RunReport* failure, Language language) {
-  const bool is_korean = language == Language::korean;
   if (failure == nullptr) {
-    return (is_korean ? format("해결했습니다. 시드 {}개에서 모든 불변식이 지켜졌습니다.\n", seeds)
-                      : format("Solved: all invariants hold with {} seeds.\n", seeds)) +
+    return (in(language, Phrase("Solved: all invariants hold with {} seeds.\n", seeds))) +
            told_next(lessons, progress, language, &lesson);
   }
   const auto seed = failure->seed;
-  auto text = labelled(
-      is_korean ? format("아직입니다. 시드 {}에서:", seed) : format("Not yet. With seed {}:", seed),
-      told_finding(lesson.lesson, *failure, language));
+  auto text = labelled(in(language, Phrase("Not yet. With seed {}:", seed)),
+                       told_finding(lesson.lesson, *failure, language));
   const auto page = LessonPlaces::of(lesson).own + "/report.html";
-  text += pointed(is_korean ? "그림으로 보기" : "report", page);
-  return text + pointed(is_korean ? "힌트" : "hint", command_of(lesson.lesson, "--hint"));
+  text += pointed(in(language, Phrase("report")), page);
+  return text + pointed(in(language, Phrase("hint")), command_of(lesson.lesson, "--hint"));
 }
 
 std::string told_foreign(const Lesson& lesson, const std::vector<SettingDifference>& foreign,
                          Language language) {
-  const bool is_korean = language == Language::korean;
-  std::string text = is_korean ? "표시한 줄만 바꿀 수 있습니다. 다음 변경을 되돌리세요:\n"
-                               : "Only the marked lines may change. Undo these edits:\n";
+  std::string text = in(language, Phrase("Only the marked lines may change. Undo these edits:\n"));
   for (const auto& each : foreign) {
-    const auto was = each.first.empty() ? std::string(is_korean ? "없음" : "not set") : each.first;
-    const auto is = each.second.empty() ? std::string(is_korean ? "없음" : "not set") : each.second;
+    const auto was = each.first.empty() ? in(language, Phrase("not set")) : each.first;
+    const auto is = each.second.empty() ? in(language, Phrase("not set")) : each.second;
     text += format("  {}: {} -> {}\n", each.what, report::clipped(report::readable(was), 60),
                    report::clipped(report::readable(is), 60));
   }
-  return text + pointed(is_korean ? "마음대로 실험" : "run it anyway",
-                        command_of(lesson, "--check --free"));
+  return text +
+         pointed(in(language, Phrase("run it anyway")), command_of(lesson, "--check --free"));
 }
 
 std::string told_solution(const Lesson& lesson, Language language) {
-  std::string text = language == Language::korean ? "이렇게 바꾸면 됩니다:\n" : "Solution:\n";
+  std::string text = in(language, Phrase("Solution:\n"));
   text += told_fix(lesson.solution);
   for (const auto& fix : lesson.alternatives)
-    text += (language == Language::korean ? "또는:\n" : "Or:\n") + told_fix(fix);
+    text += (in(language, Phrase("Or:\n"))) + told_fix(fix);
   return text;
 }
 
-std::string told(Phrase phrase, const ShelvedLesson& lesson, Language language) {
-  const bool is_korean = language == Language::korean;
+std::string told(LessonNotice notice, const ShelvedLesson& lesson, Language language) {
   const auto file = LessonPlaces::of(lesson).file;
-  switch (phrase) {
-    case Phrase::nothing_changed:
-      return is_korean ? format("아직 바뀐 것이 없습니다. {} 파일을 고쳐 보세요.\n", file)
-                       : format("Nothing has changed yet: edit {}.\n", file);
-    case Phrase::check_first:
-      return is_korean
-                 ? format("먼저 한 번 고쳐서 확인해 보세요: {}\n",
-                          command_of(lesson.lesson, "--check"))
-                 : format("Try your own fix first: {}\n", command_of(lesson.lesson, "--check"));
-    case Phrase::was_reset:
-      return is_korean ? format("{} 파일을 처음 상태로 되돌렸습니다.\n", file)
-                       : format("{} was reset to its original content.\n", file);
-    case Phrase::free_play_holds:
-      return is_korean ? "모든 불변식이 지켜졌습니다. 자유 실험은 해결로 치지 않습니다.\n"
-                       : "All invariants hold. A run with --free does not count as a solution.\n";
-    case Phrase::no_file:
-      return is_korean
-                 ? format("{} 파일이 없습니다. 먼저 시작하세요: {}\n", file,
-                          command_of(lesson.lesson))
-                 : format("There is no {} yet. Start with: {}\n", file, command_of(lesson.lesson));
+  switch (notice) {
+    case LessonNotice::nothing_changed:
+      return in(language, Phrase("Nothing has changed yet: edit {}.\n", file));
+    case LessonNotice::check_first:
+      return in(language,
+                Phrase("Try your own fix first: {}\n", command_of(lesson.lesson, "--check")));
+    case LessonNotice::was_reset:
+      return in(language, Phrase("{} was reset to its original content.\n", file));
+    case LessonNotice::free_play_holds:
+      return in(language,
+                Phrase("All invariants hold. A run with --free does not count as a solution.\n"));
+    case LessonNotice::no_file:
+      return in(language,
+                Phrase("There is no {} yet. Start with: {}\n", file, command_of(lesson.lesson)));
   }
   return {};
 }
 
 std::string reason_of(const report::RunReport& report) {
-  if (report.violations.empty()) return report::readable(report.stop);
-  const auto& first = report.violations.front();
-  return report::readable(first.clause.empty() ? first.message
-                                               : format("{}: {}", first.clause, first.message));
+  return told_reason(report, Language::english);
 }
 
 std::string told_reason(const report::RunReport& report, Language language) {
-  if (language == Language::english) return reason_of(report);
-  const auto* first = report.violations.empty() ? nullptr : &report.violations.front();
-  const auto korean = korean_findings().translation_of(
-      report::readable(first == nullptr ? report.stop : first->message));
-  if (!korean) return reason_of(report);
-  return first == nullptr || first->clause.empty() ? *korean
-                                                   : format("{}: {}", first->clause, *korean);
+  if (report.violations.empty()) return report::readable(in(language, report.stop));
+  const auto& first = report.violations.front();
+  const auto message = in(language, first.message);
+  return report::readable(first.clause.empty() ? message : format("{}: {}", first.clause, message));
 }
 
 }  // namespace logquake::scenario

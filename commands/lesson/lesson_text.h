@@ -47,14 +47,14 @@ std::string told_foreign(const Lesson& lesson, const std::vector<SettingDifferen
 std::string told_solution(const Lesson& lesson, Language language);
 
 /// A sentence of the command's own, by its key.
-enum class Phrase : std::uint8_t {
+enum class LessonNotice : std::uint8_t {
   nothing_changed,
   check_first,
   was_reset,
   no_file,
   free_play_holds,
 };
-std::string told(Phrase phrase, const ShelvedLesson& lesson, Language language);
+std::string told(LessonNotice notice, const ShelvedLesson& lesson, Language language);
 
 /// "K-REP-26: 19 records are missing": why a run did not pass.
 std::string reason_of(const report::RunReport& report);

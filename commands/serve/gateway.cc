@@ -27,6 +27,7 @@
 #include "reports/machine/json_report.h"
 #include "reports/plain_text.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/injector.h"
 
 namespace logquake::scenario {
@@ -82,7 +83,7 @@ StopSignals::Farewell farewell_of(const Scenario& session, const ServeRequest& r
                                   const std::string& replay_command) {
   auto report = report_of_dead_run(
       session, request.seed, strategy_for(session, request.seed),
-      format("interrupted: the platform was still busy {} s after the signal, and was not checked",
+      Phrase("interrupted: the platform was still busy {} s after the signal, and was not checked",
              StopSignals::grace_seconds));
   report.verdict = report::Verdict::unknown;
   report.replay_command = replay_command;

@@ -14,10 +14,12 @@
 #include <vector>
 
 #include "harness/document/whole_json.h"
+#include "reports/locales/phrase_json.h"
 #include "reports/run_report.h"
 #include "sim/base/describe.h"
 #include "sim/base/enum_names.h"
 #include "sim/base/json_text.h"
+#include "sim/base/phrase.h"
 #include "sim/base/time.h"
 
 namespace logquake::scenario {
@@ -27,7 +29,12 @@ using OrderedJson = nlohmann::ordered_json;
 /// Fields become the keys of an object, in the order of their description.
 class JsonWriter {
  public:
-  explicit JsonWriter(OrderedJson& out) : out_(out) { out_ = OrderedJson::object(); }
+  enum class Phrases : std::uint8_t { as_text, with_templates };
+
+  explicit JsonWriter(OrderedJson& out, Phrases phrases = Phrases::as_text)
+      : out_(out), phrases_(phrases) {
+    out_ = OrderedJson::object();
+  }
 
   template <class T>
   void operator()(std::string_view name, const T& value) {
@@ -47,8 +54,10 @@ class JsonWriter {
 
  private:
   template <class T>
-  static OrderedJson written(const T& value) {
-    if constexpr (std::is_same_v<T, Duration>) {
+  OrderedJson written(const T& value) const {
+    if constexpr (std::is_same_v<T, Phrase>) {
+      return phrases_ == Phrases::as_text ? OrderedJson(value.text()) : report::phrase_json(value);
+    } else if constexpr (std::is_same_v<T, Duration>) {
       return value.count();
     } else if constexpr (std::is_same_v<T, Instant>) {
       return value.time_since_epoch().count();
@@ -58,12 +67,12 @@ class JsonWriter {
       return name_of(value);
     } else if constexpr (Described<T>) {
       OrderedJson out;
-      JsonWriter writer(out);
+      JsonWriter writer(out, phrases_);
       const_cast<T&>(value).io(writer);  // one description for both ways; this one only reads
       return out;
     } else if constexpr (requires(T & other, JsonWriter & writer) { fields_of(other, writer); }) {
       OrderedJson out;
-      JsonWriter writer(out);
+      JsonWriter writer(out, phrases_);
       fields_of(const_cast<T&>(value), writer);
       return out;
     } else if constexpr (detail::is_vector<T>) {
@@ -79,6 +88,7 @@ class JsonWriter {
     }
   }
   OrderedJson& out_;
+  Phrases phrases_;
 };
 
 /// Reads what JsonWriter wrote. Throws std::exception where a field is missing or another thing.
@@ -105,6 +115,7 @@ class JsonReader {
   }
 
  private:
+  static void read(const OrderedJson& json, Phrase& value) { value = report::phrase_of_json(json); }
   static void read(const OrderedJson& json, report::Verdict& value) {
     using enum report::Verdict;
     const auto text = json.get<std::string>();
@@ -150,9 +161,9 @@ class JsonReader {
 /// One line; bytes that are no UTF-8 become U+FFFD. By value, because a description may set what it
 /// names.
 template <Described T>
-std::string json_line(T value) {
+std::string json_line(T value, JsonWriter::Phrases phrases = JsonWriter::Phrases::as_text) {
   OrderedJson out;
-  JsonWriter writer(out);
+  JsonWriter writer(out, phrases);
   value.io(writer);
   return printed_json(out);
 }

@@ -37,10 +37,10 @@ HuntedRun hunted_run_of(const RunResult& result) {
                 .faults = result.fault_counts,
                 .facts = result.fact_counts,
                 .anomalies = {},
-                .pending = report.pending,
+                .pending = texts_of(report.pending),
                 .is_idle = report.is_idle,
                 .outcome = report::outcome_of(report),
-                .not_checked = report::not_checked_of(report),
+                .not_checked = texts_of(report::not_checked_of(report)),
                 .untraced = report::untraced_harms(report)};
   run.timings = result.timings;
   run.explanations = report::explanations_of(report);

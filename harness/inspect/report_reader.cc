@@ -4,12 +4,16 @@
 #include <charconv>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <set>
 
 #include "harness/document/json_fields.h"
 #include "harness/document/whole_json.h"
+#include "reports/locales/phrase_json.h"
 #include "reports/machine/schema.h"
+#include "reports/report_phrases.h"
 #include "sim/base/format.h"
 #include "sim/base/json_text.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -36,6 +40,12 @@ T named(const std::array<T, N>& all, const std::string& name) {
 
 constexpr auto triggers = every(report::StruckFault::Trigger());
 
+Phrase phrase(const Json& value) { return value.get<std::string>(); }
+
+std::vector<Phrase> phrases_at(const Json& json, const char* key) {
+  return verbatim(json.value(key, std::vector<std::string>()));
+}
+
 Instant instant(const Json& value) { return Instant(Duration(value.get<std::int64_t>())); }
 
 std::vector<sim::EventId> ids(const Json& value) {
@@ -46,8 +56,8 @@ std::vector<sim::EventId> ids(const Json& value) {
 
 report::Flow read_flow(const Json& json) {
   report::Flow flow{named(every(report::PipelineStage()), json.at("kind")),
-                    json.at("from"),
-                    json.at("to"),
+                    phrase(json.at("from")),
+                    phrase(json.at("to")),
                     json.at("unit"),
                     json.at("scopes"),
                     json.at("total"),
@@ -58,29 +68,29 @@ report::Flow read_flow(const Json& json) {
                     json.at("pending"),
                     json.at("removed"),
                     {},
-                    json.at("not_checked")};
+                    phrase(json.at("not_checked"))};
   for (const auto& cause : json.at("causes")) {
     flow.causes.push_back({named(every(report::Harm()), cause.at("harm")), cause.at("count"),
-                           cause.at("allowed_by"), cause.at("why"), cause.at("upstream"),
-                           ids(cause.at("facts")), cause.value("cause", "")});
+                           phrase(cause.at("allowed_by")), phrase(cause.at("why")),
+                           cause.at("upstream"), ids(cause.at("facts")), cause.value("cause", "")});
   }
   flow.not_compared = json.value("not_compared", flow.not_compared);
   return flow;
 }
 
 report::Anomaly read_anomaly(const Json& json) {
-  report::Anomaly read{json.at("checker"), json.at("clause"), json.at("message"),
+  report::Anomaly read{json.at("checker"), json.at("clause"), phrase(json.at("message")),
                        json.at("count").get<std::int64_t>(), ids(json.at("facts"))};
   if (!json.contains("harm")) return read;
   read.harm = named(every(report::Harm()), json.at("harm"));
   json.at("excuse").get_to(read.excuse);
-  json.at("allowed_by").get_to(read.allowed_by);
+  read.allowed_by = phrase(json.at("allowed_by"));
   json.at("scopes").get_to(read.scopes);
   json.at("internal").get_to(read.is_internal);
   read.unit = json.value("unit", read.unit);
   read.item = json.value("item", read.item);
   read.entry = json.value("entry", read.entry);
-  read.why = json.value("why", read.why);
+  read.why = json.value("why", std::string());
   return read;
 }
 
@@ -88,18 +98,20 @@ void read_lists(const Json& json, report::RunReport& report) {
   for (const auto& node : json.at("nodes"))
     report.nodes.push_back({node.at("name"), node.at("group")});
   for (const auto& fault : json.at("faults")) {
-    report.faults.push_back({fault.at("sentence"), fault.at("when"), instant(fault.at("at_ns")),
-                             fault.at("node"), sim::EventId(fault.at("fact").get<std::int64_t>())});
+    report.faults.push_back({phrase(fault.at("sentence")), phrase(fault.at("when")),
+                             instant(fault.at("at_ns")), fault.at("node"),
+                             sim::EventId(fault.at("fact").get<std::int64_t>())});
     auto& read = report.faults.back();
     if (fault.contains("trigger")) read.trigger = named(triggers, fault.at("trigger"));
     read.where = fault.value("where", read.where);
   }
   for (const auto& promise : json.at("promises")) {
-    report.promises.push_back({promise.at("checker"), promise.at("clause"), promise.at("summary")});
+    report.promises.push_back(
+        {promise.at("checker"), promise.at("clause"), phrase(promise.at("summary"))});
   }
   for (const auto& violation : json.at("violations")) {
     report.violations.push_back({violation.at("checker"), violation.at("clause"),
-                                 violation.at("message"), instant(violation.at("at_ns")),
+                                 phrase(violation.at("message")), instant(violation.at("at_ns")),
                                  ids(violation.at("facts")),
                                  violation.value("detail", std::string())});
     if (violation.contains("allow")) report.violations.back().allow = violation.at("allow");
@@ -111,17 +123,17 @@ void read_lists(const Json& json, report::RunReport& report) {
   for (const auto& each : json.value("explanations", Json::array()))
     report.actions.emplace(named(every(report::HarmKind()), each.at("harm")),
                            each.at("action").get<std::string>());
-  json.at("pending").get_to(report.pending);
+  report.pending = phrases_at(json, "pending");
   for (const auto& flow : json.value("flows", Json::array()))
     report.flows.push_back(read_flow(flow));
   for (const auto& kind : json.value("doubt_kinds", Json::array()))
     report.doubt_kinds.push_back(named(every(report::DoubtKind()), kind));
   for (const auto& link : json.value("links", Json::array()))
-    report.links.push_back({.link = link.at("link"),
+    report.links.push_back({.link = phrase(link.at("link")),
                             .state = named(every(report::LinkState()), link.at("state")),
-                            .error = link.at("error"),
+                            .error = phrase(link.at("error")),
                             .since = instant(link.at("since_ns")),
-                            .allowed_by = link.at("allowed_by"),
+                            .allowed_by = phrase(link.at("allowed_by")),
                             .is_dead = link.at("dead")});
   for (const auto& each : json.value("causes", Json::array())) {
     auto cause = from_json_line<report::Diagnosis>(printed_json(each));
@@ -136,7 +148,7 @@ void read_lists(const Json& json, report::RunReport& report) {
     report.covers = {covers->at("files"), covers->at("guessed"), covers->at("left_out"),
                      covers->value("notices", std::vector<std::string>())};
   report.attacks_first_start = json.value("first_start", false);
-  report.refusals = json.value("refusals", report.refusals);
+  report.refusals = phrases_at(json, "refusals");
   if (const auto change = json.find("changed_from"); change != json.end()) {
     report::Recording then{.has_other_scenario = change->value("other_scenario", false)};
     if (change->contains("verdict")) then.verdict = named(verdicts, change->at("verdict"));
@@ -144,6 +156,16 @@ void read_lists(const Json& json, report::RunReport& report) {
       then.fingerprint = std::stoull(change->at("fingerprint").get<std::string>(), nullptr, 16);
     report.changed_from = then;
   }
+}
+
+/// Gives each message its template. Results of 0.6.0 and earlier have only the English texts.
+void read_phrases(const Json& json, report::RunReport& report) {
+  std::set<Phrase> phrases;
+  for (const auto& each : json.value("phrases", Json::array()))
+    phrases.insert(report::phrase_of_json(each));
+  report::change_phrases(report, [&phrases](Phrase& phrase) {
+    if (const auto found = phrases.find(phrase); found != phrases.end()) phrase = *found;
+  });
 }
 
 report::RunReport read_report(const Json& json) {
@@ -161,8 +183,8 @@ report::RunReport read_report(const Json& json) {
   if (json.contains("settings")) json.at("settings").get_to(report.settings);
   json.at("name").get_to(report.name);
   json.at("content_hash").get_to(report.content_hash);
-  json.at("stop").get_to(report.stop);
-  report.doubts = json.value("doubts", report.doubts);
+  report.stop = phrase(json.at("stop"));
+  report.doubts = phrases_at(json, "doubts");
   const auto fingerprint = json.at("fingerprint").get<std::string>();
   const auto* end = fingerprint.data() + fingerprint.size();
   if (std::from_chars(fingerprint.data(), end, report.fingerprint, 16).ptr != end ||
@@ -175,6 +197,7 @@ report::RunReport read_report(const Json& json) {
   report.wall = Duration(json.at("wall_ns").get<std::int64_t>());
   json.at("counts").get_to(report.counts);
   read_lists(json, report);
+  read_phrases(json, report);
   json.at("reproduce").get_to(report.replay_command);
   return report;
 }

@@ -148,7 +148,8 @@ std::string moment_line(const sim::RecordedFact& fact) {
 
 std::string moment_line(const report::Moment& moment) {
   const auto who = moment.node.empty() ? "simulator: " : moment.node + ": ";
-  const bool names_node = !moment.node.empty() && moment.sentence.starts_with(moment.node + " ");
+  const bool names_node =
+      !moment.node.empty() && moment.sentence.text().starts_with(moment.node + " ");
   return format("{} {}{}{}", to_text(moment.at), names_node ? "" : who, moment.sentence,
                 moment.folded > 0 ? format(" (and {} more)", moment.folded) : "");
 }

@@ -193,7 +193,8 @@ std::vector<NamedFile> files_beside_trace(const Scenario& scenario, const RunRes
   files.emplace_back("plan.toml", secrets_of(scenario.document).hide(plan_of(result)));
   auto own = page;
   own.scenario = carried(files);
-  files.emplace_back("result.json", with_environment(scenario, report::json_report(result.report)));
+  files.emplace_back("result.json",
+                     with_environment(scenario, report::stored_json_report(result.report)));
   const auto clauses = cited_clauses(result.report, scenario.catalog);
   files.emplace_back("report.html",
                      report::html_page(result.report, clauses, views_of(*scenario.kit), own));

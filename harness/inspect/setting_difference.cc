@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -41,7 +42,7 @@ std::vector<std::string> sentences_of(const sim::FaultPlan& plan) {
     if (const auto* after = std::get_if<sim::AfterStep>(&step.when)) {
       const auto before = static_cast<std::size_t>(
           std::find(numbers.begin(), numbers.end(), after->step) - numbers.begin());
-      when = format("{} after \"{}\"", logquake::to_text(after->delay),
+      when = Phrase("{} after \"{}\"", after->delay,
                     before < sentences.size() ? sentences[before] : std::string("?"));
     }
     const auto chance = step.probability == Ratio{1, 1}

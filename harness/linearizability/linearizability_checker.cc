@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::linearizability {
 namespace {
@@ -35,10 +35,10 @@ class LinearizabilityChecker final : public scenario::Checker {
     const bool is_idle = std::none_of(history.begin(), history.end(), [](const Operation& each) {
       return each.outcome == Outcome::known;
     });
-    if (is_idle) return findings.unknown("no operation was ever answered");
+    if (is_idle) return findings.unknown(Phrase("no operation was ever answered"));
     findings.promise(
         promise_.clause,
-        format("{} operations on {} object{}, {} of unknown outcome: each {} is linearizable",
+        Phrase("{} operations on {} object{}, {} of unknown outcome: each {} is linearizable",
                judgement.operations, judgement.objects, judgement.objects == 1 ? "" : "s",
                judgement.unknown_outcomes, model_->name()));
   }
@@ -79,7 +79,7 @@ Operation* HistoryRecorder::under_way(const std::string& client) {
   const auto found = under_way_.find(client);
   if (found != under_way_.end()) return &history_[found->second];
   if (problem_.empty())
-    problem_ = format("trace event {}: {} gets a response without a pending call", fact_, client);
+    problem_ = Phrase("trace event {}: {} gets a response without a pending call", fact_, client);
   return nullptr;
 }
 

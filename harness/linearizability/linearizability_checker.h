@@ -9,6 +9,7 @@
 
 #include "harness/linearizability/judgement.h"
 #include "harness/scenario/checker.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::linearizability {
 
@@ -30,7 +31,7 @@ class HistoryRecorder {
 
   const History& history() const { return history_; }
   /// What was stated and cannot be, or an empty text: an answer to nobody's question.
-  const std::string& problem() const { return problem_; }
+  const Phrase& problem() const { return problem_; }
 
   /// For the checker: which fact is being read.
   void read(sim::EventId fact) { fact_ = fact; }
@@ -41,7 +42,7 @@ class HistoryRecorder {
 
   History history_;
   std::map<std::string, std::size_t> under_way_;  // by client, index in the history
-  std::string problem_;
+  Phrase problem_;
   sim::EventId fact_;
 };
 

@@ -9,7 +9,7 @@
 #include "harness/run/run_options.h"
 #include "harness/scenario/run_facts.h"
 #include "harness/scenario/step.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/injector.h"
 #include "sim/trace/step.h"
 
@@ -190,7 +190,7 @@ void CheckedRun::check_step(const sim::TraceEvent& event) {
 void CheckedRun::break_probe(const sim::ProbeBroken& broken, const sim::TraceEvent& event) {
   Findings findings("probes");
   findings.judge(event.at, event.id);
-  findings.violation("", format("{} must always hold: {}", broken.probe, broken.about));
+  findings.violation("", Phrase("{} must always hold: {}", broken.probe, broken.about));
   add(std::move(findings));
 }
 

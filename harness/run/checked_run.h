@@ -16,6 +16,7 @@
 #include "harness/run/runner.h"
 #include "harness/run/state_reader.h"
 #include "reports/judge/judge.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -61,7 +62,7 @@ class CheckedRun {
   /// nothing changes, if one violation has no such explanation.
   const Findings* replace_by_known_hazards();
 
-  void doubt(report::DoubtKind kind, std::string why) { doubts_.push_back({kind, std::move(why)}); }
+  void doubt(report::DoubtKind kind, Phrase why) { doubts_.push_back({kind, std::move(why)}); }
   void clear_doubts() { doubts_.clear(); }
   const std::vector<report::Doubt>& doubts() const { return doubts_; }
   const std::vector<sim::FaultMissed>& missed_faults() const { return misses_; }

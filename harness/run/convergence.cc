@@ -2,7 +2,7 @@
 
 #include "harness/run/explanations.h"
 #include "harness/run/patience.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/injector.h"
 
 namespace logquake::scenario {
@@ -59,7 +59,7 @@ std::vector<Pending> Convergence::explain(const World& world, Findings& liveness
   auto unexplained = explain_dead_ends(pending, world.dead_ends(), liveness);
   if (!is_still_catching_up || unexplained.empty()) return unexplained;
   liveness.doubt(report::DoubtKind::not_checked,
-                 format("still catching up {} after healing: {}", logquake::to_text(time_given),
+                 Phrase("still catching up {} after healing: {}", time_given,
                         pending_line(unexplained.front())));
   return {};
 }

@@ -20,17 +20,18 @@ TEST_P(Canary, IsFoundAndLocated) {
   const auto& told = result.report.stop;
 
   EXPECT_EQ(result.report.verdict, report::Verdict::nondeterministic) << told;
-  EXPECT_NE(told.find("the first differing trace event:\n"
-                      "  one run: #"),
+  EXPECT_NE(told.text().find("the first differing trace event:\n"
+                             "  one run: #"),
             std::string::npos)
       << told;
   // Most canaries sing at once; an allocator may hand out addresses in order for a while.
   const auto at_once = " on trial-1: trial.ticked node=trial-1 number=1 noise=";
   const auto later = ": trial.ticked node=trial-";
-  EXPECT_NE(told.find(GetParam() == "address-order" ? later : at_once), std::string::npos) << told;
-  EXPECT_NE(told.find("    caused by #"), std::string::npos) << told;
-  EXPECT_NE(told.find("node.started node=trial-"), std::string::npos) << told;
-  EXPECT_NE(told.find("  last in common: #"), std::string::npos) << told;
+  EXPECT_NE(told.text().find(GetParam() == "address-order" ? later : at_once), std::string::npos)
+      << told;
+  EXPECT_NE(told.text().find("    caused by #"), std::string::npos) << told;
+  EXPECT_NE(told.text().find("node.started node=trial-"), std::string::npos) << told;
+  EXPECT_NE(told.text().find("  last in common: #"), std::string::npos) << told;
 }
 
 INSTANTIATE_TEST_SUITE_P(Table, Canary,
@@ -41,12 +42,12 @@ TEST(Determinism, NamesTheTaskWhereOnlyEventsOfTheKernelPart) {
   const auto& told = result.report.stop;
 
   EXPECT_EQ(result.report.verdict, report::Verdict::nondeterministic) << told;
-  EXPECT_NE(told.find("the first differing scheduler event:\n"
-                      "  one run: #"),
+  EXPECT_NE(told.text().find("the first differing scheduler event:\n"
+                             "  one run: #"),
             std::string::npos)
       << told;
-  EXPECT_NE(told.find("/drifter resumes"), std::string::npos) << told;
-  EXPECT_EQ(told.find("the first differing trace event"), std::string::npos) << told;
+  EXPECT_NE(told.text().find("/drifter resumes"), std::string::npos) << told;
+  EXPECT_EQ(told.text().find("the first differing trace event"), std::string::npos) << told;
 }
 
 TEST(Determinism, IsNotDisturbedByWhatARunMayNotDependOn) {

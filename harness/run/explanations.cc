@@ -8,7 +8,7 @@
 #include "harness/scenario/grants.h"
 #include "harness/scenario/hazard_watch.h"
 #include "reports/judge/findings.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -32,12 +32,12 @@ Grant hazard_behind(const report::Violation& violation, const CheckerDispatch& c
 
 }  // namespace
 
-std::string pending_line(const Pending& pending) {
-  return pending.why.empty() ? pending.line : format("{}: {}", pending.line, pending.why);
+Phrase pending_line(const Pending& pending) {
+  return pending.why.empty() ? pending.line : Phrase("{}: {}", pending.line, pending.why);
 }
 
-std::vector<std::string> pending_lines(const std::vector<Pending>& pending) {
-  std::vector<std::string> lines;
+std::vector<Phrase> pending_lines(const std::vector<Pending>& pending) {
+  std::vector<Phrase> lines;
   lines.reserve(pending.size());
   for (const auto& each : pending) lines.push_back(pending_line(each));
   return lines;
@@ -45,10 +45,10 @@ std::vector<std::string> pending_lines(const std::vector<Pending>& pending) {
 
 void report_not_converged(const Pending& missing, Duration bound,
                           const std::vector<report::Flow>& flows, Findings& findings) {
-  findings.violation_about({missing.subject, missing.partition}, missing.clause,
-                           format("not converged after healing within {}: {}",
-                                  logquake::to_text(bound), pending_line(missing)),
-                           {}, lag_lines(flows));
+  findings.violation_about(
+      {missing.subject, missing.partition}, missing.clause,
+      Phrase("not converged after healing within {}: {}", bound, pending_line(missing)), {},
+      lag_lines(flows));
 }
 
 std::vector<Pending> explain_dead_ends(std::vector<Pending> pending,
@@ -60,14 +60,14 @@ std::vector<Pending> explain_dead_ends(std::vector<Pending> pending,
     const Pending waiting = *found;
     std::erase_if(pending, explains);
     if (each.is_only_late) {
-      findings.doubt(report::DoubtKind::not_checked, format("{}: {}", each.pending, each.why));
+      findings.doubt(report::DoubtKind::not_checked, Phrase("{}: {}", each.pending, each.why));
     } else if (each.excuse != nullptr) {
       Breach breach{waiting.clause, harm_of_waiting(waiting, *each.excuse), waiting.line,
                     each.scopes};
       breach.is_indirect = breach.harm == report::Harm::divergence;  // a replica that stays behind
       findings.breach(std::move(breach), {each.excuse, each.why});
     } else {
-      findings.anomaly(each.clause, format("{}: {}", each.pending, each.why));
+      findings.anomaly(each.clause, Phrase("{}: {}", each.pending, each.why));
     }
   }
   return pending;
@@ -81,11 +81,11 @@ std::vector<Outage> without_waiting(std::vector<Outage> outages,
     if (each.is_latency && !injected.empty()) continue;
     const bool only_waits = each.wait && only_waits_for(*each.wait, injected);
     if (only_waits && !bans.forbid(report::Harm::outage, each.what.scopes)) {
-      findings.anomaly("", "while injected faults lasted, " + each.what.message);
+      findings.anomaly("", Phrase("while injected faults lasted, {}", each.what.message));
       continue;
     }
     if (only_waits && each.cause.why.empty())
-      each.cause.why = "it waited for the injected faults to end";
+      each.cause.why = Phrase("it waited for the injected faults to end");
     rest.push_back(std::move(each));
   }
   return rest;
@@ -101,7 +101,7 @@ void report_outages(std::vector<Outage> outages, const std::vector<report::Anoma
     if (outage.what.unit == "stall" && std::ranges::any_of(dead_ends, is_same_stall)) continue;
     if (outage.is_unexplained)
       findings.doubt(report::DoubtKind::unexplained,
-                     outage.what.message + ", and no setting or fault explains it");
+                     Phrase("{}, and no setting or fault explains it", outage.what.message));
     findings.breach(std::move(outage.what), outage.cause);
   }
 }

@@ -6,11 +6,12 @@
 
 #include "harness/run/checker_dispatch.h"
 #include "harness/scenario/kit.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
-std::string pending_line(const Pending& pending);
-std::vector<std::string> pending_lines(const std::vector<Pending>& pending);
+Phrase pending_line(const Pending& pending);
+std::vector<Phrase> pending_lines(const std::vector<Pending>& pending);
 
 /// Reports a liveness violation: `missing` had to happen within `bound`, and nothing explains why not.
 void report_not_converged(const Pending& missing, Duration bound,

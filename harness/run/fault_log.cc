@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/node.h"
 
 namespace logquake::scenario {
@@ -19,18 +20,18 @@ bool is_counted_by_node(const std::string& key) {
          !sim::fault_named(key);
 }
 
-std::string fault_noun(std::string key) {
-  if (key == "process_crash") return "crash";
-  if (key == "power_loss") return "power loss";
-  if (key == "pause" || key == "restart") return key;
+Phrase fault_noun(std::string key) {
+  if (key == "process_crash") return Phrase("crash");
+  if (key == "power_loss") return Phrase("power loss");
+  if (key == "pause" || key == "restart") return Phrase::translatable(key);
   const auto fault = sim::fault_named(key);
   if (!fault) return key;
   const auto nature = sim::traits_of(*fault).nature;
-  if (nature == sim::FaultFamily::network) return "network fault";
-  if (nature == sim::FaultFamily::disk) return "disk fault";
-  if (nature == sim::FaultFamily::clock) return "clock fault";
+  if (nature == sim::FaultFamily::network) return Phrase("network fault");
+  if (nature == sim::FaultFamily::disk) return Phrase("disk fault");
+  if (nature == sim::FaultFamily::clock) return Phrase("clock fault");
   std::ranges::replace(key, '_', ' ');
-  return key + " fault";
+  return Phrase("{} fault", key);
 }
 
 }  // namespace
@@ -43,7 +44,7 @@ void FaultLog::add(const sim::FaultStruck& struck, const sim::TraceEvent& event,
                    sim::Simulation& simulation) {
   using Trigger = report::StruckFault::Trigger;
   report::StruckFault told{.sentence = struck.sentence(),
-                           .when = "permanently, when the other faults heal",
+                           .when = Phrase("permanently, when the other faults heal"),
                            .at = event.at,
                            .node = struck.nodes.size() == 1 ? struck.nodes.front() : "",
                            .fact = event.id,
@@ -68,7 +69,7 @@ void FaultLog::tally(const sim::FaultStruck& struck, Instant at, sim::Simulation
   if (const auto* invoke = step == nullptr ? nullptr : std::get_if<sim::Invoke>(&step->what)) {
     // To expire a dead node's session only shortens the wait for its timeout.
     if (invoke->argument != "crashed" && !is_down(simulation, invoke->argument))
-      tally(format("{} action", invoke->action), at);
+      tally(Phrase("{} action", invoke->action), at);
     return;
   }
   const bool is_restart = struck.fault == "restart";
@@ -78,11 +79,11 @@ void FaultLog::tally(const sim::FaultStruck& struck, Instant at, sim::Simulation
   for (const auto& name : struck.nodes) {
     const auto* node = simulation.find_node(name);
     if (node != nullptr && !(is_restart && is_down(simulation, name)))
-      tally(format("{} {}", node->group(), noun), at);
+      tally(Phrase("{} {}", node->group(), noun), at);
   }
 }
 
-void FaultLog::tally(std::string noun, Instant at) {
+void FaultLog::tally(Phrase noun, Instant at) {
   if (tallies_.empty()) first_ = at;
   last_ = at;
   auto known = std::ranges::find(tallies_, noun, &Tally::noun);
@@ -94,16 +95,21 @@ report::FaultSummary FaultLog::summary() const {
   if (tallies_.empty()) return {};
   report::FaultSummary summary{.text = ""};
   for (const auto& each : tallies_) {
-    const auto* separator = summary.count == 0 ? "" : &each == &tallies_.back() ? " and " : ", ";
-    const auto* plural = each.count == 1                                         ? ""
-                         : each.noun.ends_with("sh") || each.noun.ends_with('s') ? "es"
-                                                                                 : "s";
-    summary.text += format("{}{} {}{}", separator, each.count, each.noun, plural);
+    const Phrase separator = summary.count == 0          ? ""
+                             : &each == &tallies_.back() ? Phrase(" and ")
+                                                         : ", ";
+    const auto* plural = each.count == 1 ? ""
+                         : each.noun.text().ends_with("sh") || each.noun.text().ends_with('s')
+                             ? "es"
+                             : "s";
+    const auto amount = format("{} {}{}", each.count, each.noun, plural);
+    summary.text += separator + Phrase("{} {} time(s)", each.noun, each.count).spelt(amount);
     summary.count += each.count;
   }
   if (summary.count == 1) return summary;
   const auto seconds = std::chrono::ceil<std::chrono::seconds>(last_ - first_).count();
-  summary.text += seconds == 0 ? " at once" : format(" within {} s", seconds);
+  summary.text = seconds == 0 ? Phrase("{} at once", summary.text)
+                              : Phrase("{} within {} s", summary.text, seconds);
   return summary;
 }
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "reports/run_report.h"
+#include "sim/base/phrase.h"
 #include "sim/fault.h"
 #include "sim/simulation.h"
 #include "sim/trace/kernel_facts.h"
@@ -28,10 +29,10 @@ class FaultLog {
 
  private:
   struct Tally {
-    std::string noun;  // "broker crash"
+    Phrase noun;  // "broker crash"
     std::int64_t count = 0;
   };
-  void tally(std::string noun, Instant at);
+  void tally(Phrase noun, Instant at);
   void tally(const sim::FaultStruck& struck, Instant at, sim::Simulation& simulation);
 
   const sim::FaultPlan& plan_;

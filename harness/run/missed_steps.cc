@@ -4,28 +4,28 @@
 #include <set>
 #include <variant>
 
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
 
-std::string reason_of(const sim::FaultStep& step, int number,
-                      const std::vector<sim::FaultMissed>& misses) {
+Phrase reason_of(const sim::FaultStep& step, int number,
+                 const std::vector<sim::FaultMissed>& misses) {
   const auto missed = std::find_if(misses.begin(), misses.end(),
                                    [number](const auto& miss) { return miss.step == number; });
   if (missed != misses.end()) return missed->reason();
   if (const auto* fact = std::get_if<sim::OnFact>(&step.when)) {
-    return format("{} did not occur that often while the workload ran", fact->kind);
+    return Phrase("{} did not occur that often while the workload ran", fact->kind);
   }
-  return "the workload ended first";
+  return Phrase("the workload ended first");
 }
 
 }  // namespace
 
-std::vector<std::string> missed_steps(const sim::FaultPlan& plan, std::uint64_t seed,
-                                      const std::vector<sim::StruckFault>& struck,
-                                      const std::vector<sim::FaultMissed>& misses) {
-  std::vector<std::string> lines;
+std::vector<Phrase> missed_steps(const sim::FaultPlan& plan, std::uint64_t seed,
+                                 const std::vector<sim::StruckFault>& struck,
+                                 const std::vector<sim::FaultMissed>& misses) {
+  std::vector<Phrase> lines;
   std::set<int> absent;  // steps that did not strike, for whatever reason
   const auto numbers = sim::numbers_of(plan);
   for (std::size_t at = 0; at < plan.steps.size(); ++at) {
@@ -44,7 +44,7 @@ std::vector<std::string> missed_steps(const sim::FaultPlan& plan, std::uint64_t 
     const bool is_told = after != nullptr && absent.contains(after->step);
     absent.insert(number);
     if (is_told || !sim::is_in_play(step, number, seed)) continue;
-    lines.push_back(format("step {} of the fault plan was never injected ({}, {}): {}", number,
+    lines.push_back(Phrase("step {} of the fault plan was never injected ({}, {}): {}", number,
                            sim::sentence_of(step.what), sim::sentence_of(step.when),
                            reason_of(step, number, misses)));
   }

@@ -15,6 +15,7 @@
 #include "harness/scenario/first_start.h"
 #include "harness/scenario/program_tables.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -151,8 +152,8 @@ class OneRun {
     stage_use_ = {stage_->was_visited(), player_->steps_without_effect()};
     if (!stage_->cut_short().empty())
       run_.doubt(report::DoubtKind::not_checked,
-                 "the session was cut short: " + stage_->cut_short());
-    report.refusals = stage_->visitors().refusals();
+                 Phrase("the session was cut short: {}", stage_->cut_short()));
+    report.refusals = verbatim(stage_->visitors().refusals());
     goes_on_ = goes_on();
     player_.reset();
     stage_.reset();
@@ -179,7 +180,7 @@ OpenRun::OpenRun(const Scenario& scenario, RunRequest request, const ProgramJour
     if (!own) {
       result_.report.verdict = report::Verdict::crashed;
       result_.report.stop =
-          format("the settings picked for this seed conflict: {}", own.error().message);
+          Phrase("the settings picked for this seed conflict: {}", own.error().message);
       return;
     }
     drawn_ = std::move(*own);

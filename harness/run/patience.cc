@@ -6,6 +6,7 @@
 #include "harness/scenario/stored_defaults.h"
 #include "reports/plain_text.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -65,13 +66,13 @@ std::optional<Duration> Patience::more_time(const std::vector<Pending>& pending)
 void Patience::report_slow_recovery(Instant now, Findings& findings) const {
   if (!stalled_ || !timeout_ || (stalled_->kind == "sink backlog" && stalled_sink())) return;
   findings.breach({stalled_->clause, report::Harm::outage,
-                   format("recovery took {} after healing: {}", report::rounded_text(now - healed_),
+                   Phrase("recovery took {} after healing: {}", report::rounded_text(now - healed_),
                           stalled_->line)},
                   {timeout_->excuse,
-                   format("{} can make a client wait for {}", timeout_->setting,
+                   Phrase("{} can make a client wait for {}", timeout_->setting,
                           report::rounded_text(timeout_->length)),
                    {},
-                   "a wait for " + timeout_->setting});
+                   Phrase("a wait for {}", timeout_->setting)});
 }
 
 std::optional<Pending> Patience::stalled_sink() const {
@@ -81,7 +82,7 @@ std::optional<Pending> Patience::stalled_sink() const {
         (flow.kind != report::PipelineStage::copy && flow.kind != report::PipelineStage::sink))
       continue;
     return Pending{
-        format("{} is {} behind {}", flow.to, report::counted(flow.pending, flow.unit), flow.from),
+        Phrase("{} is {} behind {}", flow.to, report::counted(flow.pending, flow.unit), flow.from),
         "C-INV-63",
         {},
         "sink backlog"};

@@ -6,6 +6,7 @@
 #include "harness/run/journaled_run.h"
 #include "reports/plain_text.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -123,18 +124,18 @@ void verify_by_repeating(const Scenario& scenario, const RunRequest& request,
   // Hunts group failures by the first line.
   if (difference) {
     report.stop =
-        format("a program behaved differently in two runs of one seed;\n{}\nlikely cause: {}",
+        Phrase("a program behaved differently in two runs of one seed;\n{}\nlikely cause: {}",
                difference->text("one run", "the other"), difference->likely_cause);
   } else {
     report.stop =
-        format("two runs of one seed differ:\nfingerprints {} and {};\n{}",
+        Phrase("two runs of one seed differ:\nfingerprints {} and {};\n{}",
                report::hex(report.fingerprint), report::hex(second.fingerprint),
-               journal.is_full() ? "the program journal is too large to show where"
-                                 : "likely cause: a bug in logquake or in a plugin, as the "
-                                   "simulation differed before any program did");
+               journal.is_full() ? Phrase("the program journal is too large to show where")
+                                 : Phrase("likely cause: a bug in logquake or in a plugin, as the "
+                                          "simulation differed before any program did"));
   }
   report.stop +=
-      format("\n(the verdicts were {} and {})", name_of(report.verdict), name_of(second.verdict));
+      Phrase("\n(the verdicts were {} and {})", name_of(report.verdict), name_of(second.verdict));
   report.verdict = report::Verdict::nondeterministic;
   report.is_idle = false;
   report.doubts.clear();

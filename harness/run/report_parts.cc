@@ -9,6 +9,7 @@
 #include "harness/scenario/swarm.h"
 #include "reports/run_report.h"
 #include "sim/base/contains.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -31,7 +32,7 @@ report::RunReport head_of(const Scenario& scenario, std::uint64_t seed,
 }
 
 report::RunReport report_of_dead_run(const Scenario& scenario, std::uint64_t seed,
-                                     const sim::Strategy& strategy, std::string why) {
+                                     const sim::Strategy& strategy, Phrase why) {
   auto report = head_of(scenario, seed, strategy);
   report.verdict = report::Verdict::crashed;
   report.stop = std::move(why);

@@ -47,8 +47,8 @@ TEST_P(AMisdeed, EndsItsRunWithAVerdictAndAMessage) {
   const auto report = alone(scenario(), 2);
 
   EXPECT_EQ(report.verdict, GetParam().verdict) << report.stop;
-  EXPECT_TRUE(report.stop.starts_with(GetParam().begins)) << report.stop;
-  EXPECT_NE(report.stop.find(GetParam().names), std::string::npos) << report.stop;
+  EXPECT_TRUE(report.stop.text().starts_with(GetParam().begins)) << report.stop;
+  EXPECT_NE(report.stop.text().find(GetParam().names), std::string::npos) << report.stop;
   EXPECT_EQ(report.replay_command.rfind("logquake run x.toml --seed 2", 0), 0U);
 }
 

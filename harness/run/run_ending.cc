@@ -14,6 +14,7 @@
 #include "harness/scenario/step.h"
 #include "harness/scenario/stepped_kit.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/injector.h"
 
 namespace logquake::scenario {
@@ -21,8 +22,8 @@ namespace logquake::scenario {
 void RunEnding::note_not_ready(Duration limit) {
   convergence_.pending = run_.world().pending();
   run_.doubt(report::DoubtKind::not_checked,
-             format("not ready for the workload within {}: {}", logquake::to_text(limit),
-                    pending().empty() ? "no component reports what it is waiting for"
+             Phrase("not ready for the workload within {}: {}", limit,
+                    pending().empty() ? Phrase("no component reports what it is waiting for")
                                       : pending_line(pending().front())));
 }
 
@@ -37,7 +38,7 @@ void RunEnding::heal_and_check() {
   world.healed(gone_);
   if (!converge()) return;
   if (!world.load_done() && pending().empty())
-    convergence_.pending.push_back({"the workload has not finished", {}});
+    convergence_.pending.push_back({Phrase("the workload has not finished"), {}});
   const auto unexplained = explain_pending();
   if (!unexplained.empty() && run_.is_deadlocked()) return;
   run_.set_stop({sim::Stop::Reason::condition, {}});
@@ -79,7 +80,7 @@ report::RunEnd RunEnding::end() const {
   if (stop.is_crash()) end.crash = format("{}: {}", name_of(stop.reason), stop.message);
   if (stop.reason == sim::Stop::Reason::max_events)
     end.limit =
-        format("the run reached its limit of {} events", run_.simulation().options().max_events);
+        Phrase("the run reached its limit of {} events", run_.simulation().options().max_events);
   for (const auto* found : run_.all_findings()) {
     // A program that cannot run is a doubt of liveness, and the cause of all others.
     const bool is_cause = found->checker() == liveness_checker && has_programs(scenario.document);
@@ -89,7 +90,7 @@ report::RunEnd RunEnding::end() const {
   return end;
 }
 
-std::vector<std::string> RunEnding::pending_work() const { return pending_lines(pending()); }
+std::vector<Phrase> RunEnding::pending_work() const { return pending_lines(pending()); }
 
 bool RunEnding::converge() {
   const HealedRun healed{
@@ -133,9 +134,7 @@ void RunEnding::give_up(const Pending& missing) {
 }
 
 void RunEnding::note_missing_work() {
-  const auto add = [this](std::string why) {
-    run_.doubt(report::DoubtKind::no_work, std::move(why));
-  };
+  const auto add = [this](Phrase why) { run_.doubt(report::DoubtKind::no_work, std::move(why)); };
   const auto& scenario = run_.scenario();
   const auto& struck = run_.simulation().injector().struck();
   std::ranges::for_each(stage_.steps_without_effect, add);
@@ -145,8 +144,9 @@ void RunEnding::note_missing_work() {
     run_.doubt(report::DoubtKind::not_checked,
                "--forbid outage cannot check for stalls, because clients are idle between steps");
   if (!run_.world().has_load() && !stage_.was_visited && struck.empty())
-    add(format("nothing was tested: {}, and no fault was injected",
-               scenario.journal ? "no client connected" : "there is no [[workload]]"));
+    add(Phrase(
+        "nothing was tested: {}, and no fault was injected",
+        scenario.journal ? Phrase("no client connected") : Phrase("there is no [[workload]]")));
   if (may_miss_faults(scenario.document)) return;
   std::ranges::for_each(
       missed_steps(scenario.plan, run_.simulation().options().seed, struck, run_.missed_faults()),
@@ -159,7 +159,7 @@ void RunEnding::name_known_hazards() {
   if (has_settled_) return note_missing_work();
   run_.clear_doubts();
   run_.doubt(report::DoubtKind::not_checked,
-             "the run stopped at a known hazard: " + hazards->anomalies().front().message);
+             Phrase("the run stopped at a known hazard: {}", hazards->anomalies().front().message));
 }
 
 void RunEnding::check_availability(const std::vector<report::Timing>& timings) {

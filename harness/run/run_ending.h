@@ -7,6 +7,7 @@
 
 #include "harness/run/checked_run.h"
 #include "harness/run/convergence.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -33,7 +34,7 @@ class RunEnding {
 
   report::RunEnd end() const;
   /// What had not finished when the run ended, a line each.
-  std::vector<std::string> pending_work() const;
+  std::vector<Phrase> pending_work() const;
 
  private:
   const std::vector<Pending>& pending() const { return convergence_.pending; }
@@ -52,7 +53,7 @@ class RunEnding {
   CheckedRun& run_;
   const StageUse& stage_;
   Convergence convergence_;
-  std::string unsettled_;
+  Phrase unsettled_;
   std::set<std::string> gone_;  // machines that never come back
   bool has_settled_ = false;    // the time to converge is over
 };

@@ -10,6 +10,7 @@
 #include "reports/plain_text.h"
 #include "sim/base/format.h"
 #include "sim/base/hash.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -140,7 +141,7 @@ void RunPrograms::correct(report::RunReport& report) const {
   report.verdict = report::Verdict::unknown;
   report.stop = host_->problem();
   report.is_idle = false;
-  report.doubts = host_->problem().empty() ? host_->obstacles : std::vector<std::string>();
+  report.doubts = host_->problem().empty() ? verbatim(host_->obstacles) : std::vector<Phrase>();
   for (const auto& line : report.doubts) report.stop += (report.stop.empty() ? "" : "; ") + line;
   report.promises.clear();
   report.violations.clear();

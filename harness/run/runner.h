@@ -16,6 +16,7 @@
 #include "harness/scenario/invariant.h"
 #include "harness/scenario/scenario.h"
 #include "reports/run_report.h"
+#include "sim/base/phrase.h"
 #include "sim/fault.h"
 #include "sim/injector.h"
 #include "sim/simulation.h"
@@ -74,7 +75,7 @@ RunResult run(const Scenario& scenario, const RunRequest& request);
 
 /// The report of a run whose process died or never ended: no facts, the verdict crashed, and why.
 report::RunReport report_of_dead_run(const Scenario& scenario, std::uint64_t seed,
-                                     const sim::Strategy& strategy, std::string why);
+                                     const sim::Strategy& strategy, Phrase why);
 
 /// The version of logquake, "0.1.0".
 std::string_view version();

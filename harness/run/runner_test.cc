@@ -12,6 +12,7 @@
 #include "harness/scenario/trial_testing.h"
 #include "reports/machine/json_report.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/testing/scratch_folder.h"
 
 namespace logquake::scenario::runner_test {
@@ -173,7 +174,7 @@ TEST(Runner, SaysWhatWasWaitedFor) {
       "not converged after healing within 2s: trial-1 waits for an answer: ERROR 7 the line is "
       "dead");
   EXPECT_EQ(report.pending,
-            std::vector<std::string>{"trial-1 waits for an answer: ERROR 7 the line is dead"});
+            std::vector<Phrase>{"trial-1 waits for an answer: ERROR 7 the line is dead"});
 }
 
 TEST(Runner, TakesALackOfConvergenceForABrokenPromise) {
@@ -185,29 +186,30 @@ TEST(Runner, TakesALackOfConvergenceForABrokenPromise) {
   EXPECT_EQ(report.violations.front().clause, "T-3");
   EXPECT_EQ(report.violations.front().message,
             "not converged after healing within 2s: trial-1 waits for a better world");
-  EXPECT_EQ(report.pending, std::vector<std::string>{"trial-1 waits for a better world"});
+  EXPECT_EQ(report.pending, std::vector<Phrase>{"trial-1 waits for a better world"});
 }
 
 TEST(Runner, TakesAFailedCheckForACrash) {
   const auto report = report_of("[trial]\ndeed = \"fail-check\"");
 
   EXPECT_EQ(report.verdict, report::Verdict::crashed);
-  EXPECT_NE(report.stop.find("the trial wants it so"), std::string::npos) << report.stop;
+  EXPECT_NE(report.stop.text().find("the trial wants it so"), std::string::npos) << report.stop;
 }
 
 TEST(Runner, TellsWhoWaitsWhenNothingCanHappenAnyMore) {
   const auto report = report_of("[trial]\ndeed = \"deadlock\"");
 
   EXPECT_EQ(report.verdict, report::Verdict::crashed);
-  EXPECT_TRUE(report.stop.starts_with("deadlock: ")) << report.stop;
-  EXPECT_NE(report.stop.find("trial-1/main waits for nobody"), std::string::npos) << report.stop;
+  EXPECT_TRUE(report.stop.text().starts_with("deadlock: ")) << report.stop;
+  EXPECT_NE(report.stop.text().find("trial-1/main waits for nobody"), std::string::npos)
+      << report.stop;
 }
 
 TEST(Runner, TakesASpinningTaskForACrash) {
   const auto report = report_of("[trial]\ndeed = \"spin\"");
 
   EXPECT_EQ(report.verdict, report::Verdict::crashed);
-  EXPECT_TRUE(report.stop.starts_with("watchdog")) << report.stop;
+  EXPECT_TRUE(report.stop.text().starts_with("watchdog")) << report.stop;
 }
 
 TEST(Runner, NamesTheTaskWhoseStackRanOver) {
@@ -260,9 +262,10 @@ TEST(Runner, ShowsWhereTwoRunsPart) {
   const auto result = run_twice(trial("[trial]\ndeed = \"drift\""), {});
 
   EXPECT_EQ(result.report.verdict, report::Verdict::nondeterministic);
-  EXPECT_NE(result.report.stop.find("the first differing trace event"), std::string::npos)
+  EXPECT_NE(result.report.stop.text().find("the first differing trace event"), std::string::npos)
       << result.report.stop;
-  EXPECT_NE(result.report.stop.find("trial.ticked"), std::string::npos) << result.report.stop;
+  EXPECT_NE(result.report.stop.text().find("trial.ticked"), std::string::npos)
+      << result.report.stop;
 }
 
 TEST(Runner, NamesARunByAllThatMakesIt) {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -11,11 +11,11 @@ namespace logquake::scenario {
 namespace {
 
 /// `state.partitions.at("typo")` must not look like a crash of the simulator.
-std::string problem_of(Invariant& invariant, const PlatformState& state) {
+Phrase problem_of(Invariant& invariant, const PlatformState& state) {
   try {
     return invariant.problem(state);
   } catch (const std::exception& thrown) {
-    return format("the invariant threw an exception: {}", thrown.what());
+    return Phrase("the invariant threw an exception: {}", thrown.what());
   }
 }
 
@@ -77,7 +77,8 @@ bool StateReader::check(bool is_at_end) {
       findings_[at].violation("", std::move(problem));
       holds = false;
     } else if (is_at_end) {
-      findings_[at].promise("", invariant.is_only_at_end ? "held at the end" : "held throughout");
+      findings_[at].promise(
+          "", invariant.is_only_at_end ? Phrase("held at the end") : Phrase("held throughout"));
     }
   }
   return holds;

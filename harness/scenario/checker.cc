@@ -5,10 +5,11 @@
 #include "reports/deviation.h"
 #include "sim/base/check.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
-void Findings::violation(std::string clause, std::string message, std::vector<sim::EventId> facts,
+void Findings::violation(std::string clause, Phrase message, std::vector<sim::EventId> facts,
                          std::string detail) {
   if (violations_.size() == most) return;
   if (fact_ != sim::EventId() && std::find(facts.begin(), facts.end(), fact_) == facts.end())
@@ -18,14 +19,14 @@ void Findings::violation(std::string clause, std::string message, std::vector<si
 }
 
 void Findings::violation_about(std::vector<std::string> subjects, std::string clause,
-                               std::string message, std::vector<sim::EventId> facts,
+                               Phrase message, std::vector<sim::EventId> facts,
                                std::string detail) {
   if (violations_.size() == most) return;
   violation(std::move(clause), std::move(message), std::move(facts), std::move(detail));
   violations_.back().subjects = std::move(subjects);
 }
 
-void Findings::anomaly(std::string clause, std::string message, std::int64_t count,
+void Findings::anomaly(std::string clause, Phrase message, std::int64_t count,
                        std::vector<sim::EventId> facts) {
   // "K-INV-1 (precondition: ...)" is K-INV-1.
   if (forbidden_.contains(clause.substr(0, clause.find(' '))))
@@ -39,7 +40,7 @@ void Findings::breach(Breach breach, const Grant& grant) {
     return violation(std::move(breach.clause), std::move(breach.message), std::move(breach.facts));
   LOGQUAKE_CHECK(breach.count >= 0, "a checker counts the items of a harm");
   std::string clause(grant.excuse->clause);
-  auto message = grant.why.empty() ? breach.message : format("{}: {}", breach.message, grant.why);
+  auto message = grant.why.empty() ? breach.message : Phrase("{}: {}", breach.message, grant.why);
   auto facts = grant.evidence;
   facts.insert(facts.end(), breach.facts.begin(), breach.facts.end());
   const bool is_forbidden =
@@ -54,14 +55,14 @@ void Findings::breach(Breach breach, const Grant& grant) {
       .facts = std::move(facts),
       .harm = breach.is_only_risk && !is_forbidden ? std::nullopt : std::optional(breach.harm),
       .excuse = std::string(grant.excuse->name),
-      .allowed_by =
-          grant.allowed_by.empty() ? std::string(grant.excuse->allowed_by) : grant.allowed_by,
+      .allowed_by = grant.allowed_by.empty() ? Phrase::translatable(grant.excuse->allowed_by)
+                                             : grant.allowed_by,
       .scopes = std::move(breach.scopes),
       .is_internal = is_internal,
       .unit = std::move(breach.unit),
       .item = std::move(breach.item),
       .entry = std::string(grant.cause.empty() ? grant.excuse->name : grant.cause),
-      .why = grant.why.empty() ? std::string(grant.excuse->when) : grant.why,
+      .why = grant.why.empty() ? Phrase::translatable(grant.excuse->when) : grant.why,
       .is_indirect = breach.is_indirect};
   is_forbidden ? forbid_anomaly(std::move(anomaly)) : add_anomaly(std::move(anomaly));
 }
@@ -96,8 +97,8 @@ void Findings::forbid_anomaly(report::Anomaly anomaly) {
   auto& folded = violations_[same->second.violation];
   // With a unit, the message has the count already.
   const auto times = same->second.count += anomaly.unit.empty() ? anomaly.count : 1;
-  folded.message = format("forbidden by this scenario: {}{}", anomaly.message,
-                          times > 1 ? format(" ({} times)", times) : "");
+  folded.message = Phrase("forbidden by this scenario: {}{}", anomaly.message,
+                          times > 1 ? Phrase(" ({} times)", times) : "");
   if (folded.forbidden) anomaly.count += folded.forbidden->count;
   if (anomaly.harm) folded.forbidden = std::move(anomaly);
 }
@@ -107,20 +108,21 @@ bool Findings::has_failed() const {
          (deviations_ && std::ranges::any_of(deviations_->all, &report::Deviation::is_failure));
 }
 
-void Findings::checked(std::string clause, std::int64_t count, const std::string& items) {
+void Findings::checked(std::string clause, std::int64_t count, const Phrase& items) {
   empty_promises_ += count == 0 ? 1 : 0;
-  promise(std::move(clause), format("{} {}", count, items));
+  promise(std::move(clause),
+          Phrase("{} checked: {}", count, items).spelt(format("{} {}", count, items)));
 }
 
-void Findings::promise(std::string clause, std::string summary) {
+void Findings::promise(std::string clause, Phrase summary) {
   promises_.push_back({checker_, std::move(clause), std::move(summary)});
 }
 
-void Findings::doubt(report::DoubtKind kind, std::string why) {
-  doubts_.push_back({kind, format("{}: {}", checker_, why)});
+void Findings::doubt(report::DoubtKind kind, Phrase why) {
+  doubts_.push_back({kind, Phrase("{}: {}", checker_, why)});
   unknowns_.push_back(std::move(why));
 }
 
-void Findings::unknown(std::string why) { doubt(report::DoubtKind::no_work, std::move(why)); }
+void Findings::unknown(Phrase why) { doubt(report::DoubtKind::no_work, std::move(why)); }
 
 }  // namespace logquake::scenario

@@ -13,6 +13,7 @@
 #include "harness/scenario/bans.h"
 #include "harness/scenario/excuse.h"
 #include "reports/run_report.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -25,29 +26,29 @@ class Findings {
   /// A promise is broken: the run ends with this event. `facts` prove it; the fact that is being
   /// judged is added by itself. `detail`: lines that are shown as they are, a drawing. At most
   /// `most` are kept.
-  void violation(std::string clause, std::string message, std::vector<sim::EventId> facts = {},
+  void violation(std::string clause, Phrase message, std::vector<sim::EventId> facts = {},
                  std::string detail = {});
   /// The same with Violation::subjects.
-  void violation_about(std::vector<std::string> subjects, std::string clause, std::string message,
+  void violation_about(std::vector<std::string> subjects, std::string clause, Phrase message,
                        std::vector<sim::EventId> facts = {}, std::string detail = {});
   /// Against the naive expectation, but excused by `clause`. Equal (clause, message) pairs are
   /// counted as one; the first few examples are kept. Where the scenario forbids the clause's
   /// excuse, a violation.
-  void anomaly(std::string clause, std::string message, std::int64_t count = 1,
+  void anomaly(std::string clause, Phrase message, std::int64_t count = 1,
                std::vector<sim::EventId> facts = {});
   /// An invariant is broken. With a grant for that harm it is an anomaly, unless the scenario
   /// forbids the harm or the excuse's clause; otherwise it is a violation.
   void breach(Breach breach, const Grant& grant);
   /// What was watched and held, one line: "312 records judged". Call from at_end().
-  void promise(std::string clause, std::string summary);
+  void promise(std::string clause, Phrase summary);
   /// The same for so many `items`, such as "records judged".
-  void checked(std::string clause, std::int64_t count, const std::string& items);
+  void checked(std::string clause, std::int64_t count, const Phrase& items);
   /// Whether it has a promise other than one about zero items.
   bool has_checked_any() const { return promises_.size() > empty_promises_; }
   /// The run cannot be judged, and why. Any violation still counts for more.
-  void doubt(report::DoubtKind kind, std::string why);
+  void doubt(report::DoubtKind kind, Phrase why);
   /// A doubt of the kind no_work: the checker saw nothing to compare. A hunt tolerates a few.
-  void unknown(std::string why);
+  void unknown(Phrase why);
 
   /// Hands them to the judge, which decides what they mean. Call from at_end().
   void deviate(std::shared_ptr<const report::Deviations> found) { deviations_ = std::move(found); }
@@ -101,7 +102,7 @@ class Findings {
 
 /// Something that was pending after healing, and did not change for at least `length`.
 struct PendingStall {
-  std::string line;
+  Phrase line;
   std::string clause;
   Duration length{};
   Instant since{};
@@ -112,8 +113,8 @@ struct Ending {
   Instant now{};
   // The faults have been healed, the time to converge was given, and nothing is beyond recovery.
   bool healed = false;
-  std::vector<std::string> pending;  // what had to happen and did not, as the world says
-  std::set<std::string> gone{};      // machines that never came back
+  std::vector<Phrase> pending;   // what had to happen and did not, as the world says
+  std::set<std::string> gone{};  // machines that never came back
   // Of `pending` what, by the system's own rules, can never happen any more: told as excused by the
   // runner, so nobody else needs to.
   std::vector<std::string> excused{};

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/phrase.h"
+
 namespace logquake::scenario {
 namespace {
 
@@ -35,7 +37,7 @@ std::vector<Outage> CompositeWorld::outages(const std::vector<report::Timing>& t
   return all;
 }
 
-std::string CompositeWorld::preparing() const {
+Phrase CompositeWorld::preparing() const {
   const auto late = std::ranges::find_if_not(parts_, &World::is_ready);
   return late == parts_.end() ? "" : (*late)->preparing();
 }
@@ -61,7 +63,7 @@ void CompositeWorld::healed(const std::set<std::string>& gone) {
 std::vector<DeadEnd> CompositeWorld::dead_ends() const {
   return from_all(parts_, &World::dead_ends);
 }
-std::vector<std::string> CompositeWorld::idle() const { return from_all(parts_, &World::idle); }
+std::vector<Phrase> CompositeWorld::idle() const { return from_all(parts_, &World::idle); }
 std::vector<Pending> CompositeWorld::pending() const { return from_all(parts_, &World::pending); }
 
 std::vector<report::LinkStatus> CompositeWorld::links() const {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "harness/scenario/kit.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -16,14 +17,14 @@ namespace logquake::scenario {
 class CompositeWorld : public World {
  public:
   bool is_ready() const override;
-  std::string preparing() const override;
+  Phrase preparing() const override;
   std::vector<Pending> warm_up() override;
   void start_load() override;
   bool load_done() const override;
   void stop_load() override;
   void healed(const std::set<std::string>& gone) override;
   std::vector<DeadEnd> dead_ends() const override;
-  std::vector<std::string> idle() const override;
+  std::vector<Phrase> idle() const override;
   bool has_load() const override;
   std::vector<Pending> pending() const override;
   bool is_settled() const override;

@@ -5,6 +5,7 @@
 #include "harness/scenario/common_checkers.h"
 #include "harness/scenario/run_facts.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario {
@@ -21,13 +22,13 @@ class Counts : public Checker {
     if (!is_load_there_ || !picker_.picks(event, findings) || !is_new(event)) return;
     ++count_;
     if (promise_.most && count_ == *promise_.most + 1)
-      findings.violation("", format("more than {} {}", *promise_.most, what()));
+      findings.violation("", Phrase("more than {} {}", *promise_.most, what()));
   }
 
   void at_end(const Ending& ending, Findings& findings) override {
-    const auto told = format("{} {}", count_, what());
+    const auto told = Phrase("{}: {}", what(), count_).spelt(format("{} {}", count_, what()));
     if (promise_.least && count_ < *promise_.least) {
-      const auto short_of = format("{}, expected at least {}", told, *promise_.least);
+      const auto short_of = Phrase("{}, expected at least {}", told, *promise_.least);
       // What has to come in the end is owed only by those who could.
       if (!ending.healed) return findings.doubt(report::DoubtKind::not_checked, short_of);
       return findings.violation("", short_of);
@@ -44,12 +45,12 @@ class Counts : public Checker {
     return seen_.insert(std::move(values)).second;
   }
 
-  std::string what() const {
-    if (!promise_.called.empty()) return promise_.called;
+  Phrase what() const {
+    if (!promise_.called.empty()) return Phrase::translatable(promise_.called);
     const auto fact = to_string(promise_.fact);
     if (promise_.distinct.empty()) return fact;
-    if (promise_.distinct == std::vector<std::string>{"node"}) return "nodes with " + fact;
-    return format("distinct values of {} in {}", joined(promise_.distinct), fact);
+    if (promise_.distinct == std::vector<std::string>{"node"}) return Phrase("nodes with {}", fact);
+    return Phrase("distinct values of {} in {}", joined(promise_.distinct), fact);
   }
 
   CountsPromise promise_;

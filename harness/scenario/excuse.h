@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "reports/harm.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -39,9 +40,9 @@ struct Excuse {
 /// An excuse that applies here and now. The default grant excuses nothing.
 struct Grant {
   const Excuse* excuse = nullptr;
-  std::string why{};                     // "broker 2 was elected although it was not in sync"
+  Phrase why{};                          // "broker 2 was elected although it was not in sync"
   std::vector<sim::EventId> evidence{};  // the facts of the cause
-  std::string allowed_by{};  // the setting that acted, where that is more exact than the excuse's
+  Phrase allowed_by{};       // the setting that acted, where that is more exact than the excuse's
   std::string_view cause{};  // and its name in the kit's catalogue of causes
 
   explicit operator bool() const { return excuse != nullptr; }
@@ -51,7 +52,7 @@ struct Grant {
 struct Breach {
   std::string clause;  // of the invariant: "K-INV-62"
   report::Harm harm = report::Harm::loss;
-  std::string message;
+  Phrase message;
   std::vector<std::string> scopes{};  // see report::topic_scope()
   std::int64_t count = 1;
   std::vector<sim::EventId> facts{};

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
@@ -17,11 +18,11 @@ bool FactFilter::matches(const sim::TraceEvent& event) const {
   });
 }
 
-std::string to_string(const FactFilter& filter) {
-  std::string text = filter.kind;
+Phrase to_string(const FactFilter& filter) {
+  Phrase text = filter.kind;
   bool is_first = true;
   for (const auto& [field, values] : filter.where) {
-    text += format("{}{}=", is_first ? " of " : ", ", field);
+    text += Phrase("{}{}=", is_first ? Phrase(" of ") : ", ", field);
     for (std::size_t at = 0; at < values.size(); ++at) text += (at == 0 ? "" : "|") + values[at];
     is_first = false;
   }
@@ -87,7 +88,7 @@ bool FactPicker::picks(const sim::TraceEvent& event, Findings& findings) {
       if (!field_or_node(event, field))
         findings.doubt(
             report::DoubtKind::not_checked,
-            format("{} has no field \"{}\": {}", filter_.kind, field, to_line(event.fields())));
+            Phrase("{} has no field \"{}\": {}", filter_.kind, field, to_line(event.fields())));
     }
   }
   return filter_.matches(event);

@@ -9,6 +9,7 @@
 
 #include "harness/document/table_reader.h"
 #include "harness/scenario/checker.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -22,7 +23,7 @@ struct FactFilter {
   bool matches(const sim::TraceEvent& event) const;
 };
 /// "client.record-delivered of group=billing".
-std::string to_string(const FactFilter& filter);
+Phrase to_string(const FactFilter& filter);
 
 /// The field as it is printed; nothing where the fact has none of that name.
 std::optional<std::string> field_or_node(const sim::TraceEvent& event, std::string_view name);

@@ -117,7 +117,7 @@ TEST(FaultMix, SparesWhatItIsToldToSpare) {
   for (std::uint64_t seed = 1; seed <= 300; ++seed) {
     for (const auto& step : draw_faults(everything, targets, 180s, seed)) {
       const auto text = sim::sentence_of(step.what);
-      EXPECT_EQ(text.find("broker-1"), std::string::npos) << text;
+      EXPECT_EQ(text.text().find("broker-1"), std::string::npos) << text;
       if (const auto* loss = std::get_if<sim::PowerLoss>(&step.what)) {
         EXPECT_EQ(loss->node, "broker-3");
       }
@@ -233,7 +233,7 @@ TEST(FaultMix, StrikesClientsOnlyWhereTheyAreAskedFor) {
   for (std::uint64_t seed = 1; seed <= 50; ++seed) {
     for (const auto& step : draw_faults(mix, whole_platform(), 60s, seed)) {
       ++steps;
-      EXPECT_NE(sim::sentence_of(step.what).find("client-1"), std::string::npos);
+      EXPECT_NE(sim::sentence_of(step.what).text().find("client-1"), std::string::npos);
     }
   }
   EXPECT_GT(steps, 100);

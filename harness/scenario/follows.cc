@@ -2,7 +2,7 @@
 
 #include "harness/scenario/common_checkers.h"
 #include "reports/plain_text.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -31,13 +31,13 @@ class Follows : public Checker {
     if (!findings.violations().empty()) return;
     if (answered_ > 0) {
       findings.promise(
-          "", format("{} times {} came within {} after {}", answered_, to_string(promise_.fact),
-                     to_text(promise_.within), to_string(promise_.after)));
+          "", Phrase("{} times {} came within {} after {}", answered_, to_string(promise_.fact),
+                     promise_.within, to_string(promise_.after)));
     } else {
       findings.unknown(waiting_ > 0
-                           ? format("the run was over before {} had passed after {}",
-                                    to_text(promise_.within), to_string(promise_.after))
-                           : format("there was no {} to follow", to_string(promise_.after)));
+                           ? Phrase("the run was over before {} had passed after {}",
+                                    promise_.within, to_string(promise_.after))
+                           : Phrase("there was no {} to follow", to_string(promise_.after)));
     }
   }
 
@@ -47,12 +47,12 @@ class Follows : public Checker {
     if (waiting_ == 0 || now - first_ <= promise_.within) return;
     waiting_ = 0;
     const auto since =
-        format("{} after {} at {}, expected within {}", report::seconds_text(Instant(now - first_)),
-               to_string(promise_.after), report::seconds_text(first_), to_text(promise_.within));
+        Phrase("{} after {} at {}, expected within {}", report::seconds_text(Instant(now - first_)),
+               to_string(promise_.after), report::seconds_text(first_), promise_.within);
     const auto what = to_string(promise_.fact);
     findings.violation(
         "",
-        has_come ? format("{} came only {}", what, since) : format("no {} even {}", what, since),
+        has_come ? Phrase("{} came only {}", what, since) : Phrase("no {} even {}", what, since),
         {first_fact_});
   }
 

@@ -3,7 +3,7 @@
 #include "harness/scenario/common_checkers.h"
 #include "harness/scenario/run_facts.h"
 #include "reports/plain_text.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -31,12 +31,12 @@ class GoesOn : public Checker {
 
   void at_end(const Ending&, Findings& findings) override {
     if (seen_ == 0) {
-      findings.unknown(format("no {} occurred, and the workload ended before {} had passed",
-                              to_string(promise_.fact), to_text(promise_.gap)));
+      findings.unknown(Phrase("no {} occurred, and the workload ended before {} had passed",
+                              to_string(promise_.fact), promise_.gap));
       return;
     }
-    findings.promise("", format("{} {}, never {} apart", seen_, to_string(promise_.fact),
-                                to_text(promise_.gap)));
+    findings.promise(
+        "", Phrase("{} {}, never {} apart", seen_, to_string(promise_.fact), promise_.gap));
   }
 
  private:
@@ -46,11 +46,11 @@ class GoesOn : public Checker {
     if (gap <= promise_.gap) return;
     std::vector<sim::EventId> proof;
     if (last_fact_ != sim::EventId()) proof.push_back(last_fact_);
-    findings.violation("",
-                       format("no {} for {} since {}, expected one every {}",
-                              to_string(promise_.fact), report::seconds_text(Instant(gap)),
-                              report::seconds_text(*last_), to_text(promise_.gap)),
-                       std::move(proof));
+    findings.violation(
+        "",
+        Phrase("no {} for {} since {}, expected one every {}", to_string(promise_.fact),
+               report::seconds_text(Instant(gap)), report::seconds_text(*last_), promise_.gap),
+        std::move(proof));
   }
 
   GoesOnPromise promise_;

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "sim/base/contains.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -50,7 +51,7 @@ Harm harm_of_waiting(const Pending& pending, const Excuse& excuse) {
   return excuse.harms.contains(Harm::outage) ? Harm::outage : main_harm_of(excuse);
 }
 
-DeadEnd dead_end(const Pending& pending, const Excuse& excuse, std::string why,
+DeadEnd dead_end(const Pending& pending, const Excuse& excuse, Phrase why,
                  std::vector<std::string> scopes) {
   return {.pending = pending.line,
           .clause = std::string(excuse.clause),

@@ -7,6 +7,7 @@
 
 #include "harness/scenario/excuse.h"
 #include "harness/scenario/kit.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -20,7 +21,7 @@ Harm main_harm_of(const Excuse& excuse);
 /// The harm of a wait that never ends: an outage, unless the excuse or the kind of wait say otherwise.
 Harm harm_of_waiting(const Pending& pending, const Excuse& excuse);
 /// Says that `pending` never ends, by that excuse.
-DeadEnd dead_end(const Pending& pending, const Excuse& excuse, std::string why,
+DeadEnd dead_end(const Pending& pending, const Excuse& excuse, Phrase why,
                  std::vector<std::string> scopes = {});
 
 }  // namespace logquake::scenario

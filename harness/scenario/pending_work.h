@@ -8,15 +8,16 @@
 
 #include "harness/scenario/excuse.h"
 #include "reports/timing.h"
+#include "sim/base/phrase.h"
 #include "sim/base/time.h"
 
 namespace logquake::scenario {
 
 /// Work that must still finish before a run can be judged.
 struct Pending {
-  std::string line;    // who waits for what and why
+  Phrase line;         // who waits for what and why
   std::string clause;  // that promises the work, "K-INV-80"; or empty
-  std::string why{};   // the system's own error, "ERROR 1170 ..."; or empty
+  Phrase why{};        // the system's own error, "ERROR 1170 ..."; or empty
   /// These two identify the work, whatever the wording of `line`: "group" and "billing/orders-0".
   std::string kind{};
   std::string subject{};
@@ -30,9 +31,9 @@ struct Pending {
 
 /// Pending work that can never finish, although the system has kept all its rules.
 struct DeadEnd {
-  std::string pending;        // the line of the Pending that it explains
+  Phrase pending;             // the line of the Pending that it explains
   std::string clause;         // the rule
-  std::string why;            // "broker-2, alone in sync, is gone"
+  Phrase why;                 // "broker-2, alone in sync, is gone"
   bool is_only_late = false;  // the work would finish after the run, which therefore proves nothing
   const Excuse* excuse = nullptr;  // from the kit's catalogue; without one, `clause` counts
   std::vector<std::string> scopes{};
@@ -47,7 +48,7 @@ struct DeadEnd {
 /// A time for which a setting makes the models wait, although all faults are healed.
 struct Timeout {
   Duration length{};
-  std::string setting;             // "max.poll.interval.ms"
+  Phrase setting;                  // "max.poll.interval.ms"
   const Excuse* excuse = nullptr;  // for the outage of a run that needs this time
 };
 

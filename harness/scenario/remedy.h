@@ -8,6 +8,7 @@
 #include "harness/document/text_edit.h"
 #include "reports/harm_kind.h"
 #include "sim/base/fields.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -43,7 +44,7 @@ struct Symptom {
 struct SettingChange {
   std::string set;                // for --set: "cluster.properties/min.insync.replicas=2"
   std::string setting{};          // "min.insync.replicas=2"
-  std::string owner{};            // "the brokers"
+  Phrase owner{};                 // "the brokers"
   std::string was{};              // empty if it was not set
   std::string file{};             // empty: the scenario
   std::int64_t line = 0;          // of the setting, or of its neighbours if it is new; 0 if unknown
@@ -51,14 +52,14 @@ struct SettingChange {
   std::vector<TextEdit> edits{};  // empty: it has to be made by hand
   /// A regular expression for the `set` of other changes, without which this one would do harm.
   std::string needs{};
-  std::string price{};  // a sentence, if the change weakens a guarantee
+  Phrase price{};  // a sentence, if the change weakens a guarantee
   LOGQUAKE_FIELDS(set, setting, owner, was, file, line, written);
 };
 
 /// Changes that only make sense together. Without changes, `note` says why no setting helps.
 struct Remedy {
   std::vector<SettingChange> changes;
-  std::string note{};
+  Phrase note{};
   /// Costly or a guess. It is tried after all others, and only for a harm that several runs show.
   bool is_last_resort = false;
   /// The faults that the change does not protect against, in a sentence.

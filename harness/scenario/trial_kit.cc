@@ -11,6 +11,7 @@
 
 #include "sim/base/fields.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/injector.h"
 #include "sim/schedule/sync.h"
 #include "sim/simulation.h"
@@ -194,7 +195,7 @@ class TrialWorld : public World {
     constexpr int steps = 3;
     return plan_.deed != "never-start" && (plan_.deed != "slow-start" || step() >= steps);
   }
-  std::string preparing() const override {
+  Phrase preparing() const override {
     return plan_.deed == "slow-start" ? format("step {}", step()) : std::string();
   }
   void start_load() override {
@@ -209,7 +210,7 @@ class TrialWorld : public World {
       return {{"trial-1 waits for an answer", "T-3", "ERROR 7 the line is dead"}};
     return {};
   }
-  std::vector<std::string> idle() const override {
+  std::vector<Phrase> idle() const override {
     const auto seed = static_cast<std::int64_t>(simulation_.options().seed);
     if (plan_.deed == "idle" && (!plan_.only_seed || *plan_.only_seed == seed))
       return {"2 of 2 nodes ticked for nobody: ERROR 1 no ears"};

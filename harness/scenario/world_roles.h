@@ -13,6 +13,7 @@
 #include "reports/link_status.h"
 #include "reports/seen_program.h"
 #include "reports/timing.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::sim {
 class Random;
@@ -30,7 +31,7 @@ class StartUp {
   virtual bool is_ready() const { return true; }
   /// Describes the present task of a world that is not ready: "is creating topic orders". The engine
   /// keeps waiting as long as the text changes.
-  virtual std::string preparing() const { return {}; }
+  virtual Phrase preparing() const { return {}; }
   /// Brings a ready platform into the state of one that has run for long, and returns what is still
   /// missing. A run that waits for this calls it ten times a simulated second, before start_load().
   virtual std::vector<Pending> warm_up() { return {}; }
@@ -64,7 +65,7 @@ class Accounting {
   virtual bool has_load() const { return true; }
   /// Returns a line for each workload that achieved nothing: "120 of 120 statements on shop failed:
   /// ERROR 1054 ...". Such a run proves nothing, and does not pass.
-  virtual std::vector<std::string> idle() const { return {}; }
+  virtual std::vector<Phrase> idle() const { return {}; }
   /// Returns what the workloads did: {"records acknowledged", 312}.
   virtual std::map<std::string, std::int64_t> counts() const { return {}; }
   /// Returns the ledger so far. With `has_settled` the time to converge is over, so data that is

@@ -80,8 +80,9 @@ std::string timeline_section(const report::RunReport& report) {
                      : report::tell_violation(report, report.violations.front(), most);
   if (moments.empty()) moments = report::tell_after_startup(report, most);
   for (const auto& moment : moments) {
-    const bool names_node = moment.node.empty() || moment.sentence.starts_with(moment.node + " ") ||
-                            moment.sentence.starts_with(moment.node + ":") ||
+    const bool names_node = moment.node.empty() ||
+                            moment.sentence.text().starts_with(moment.node + " ") ||
+                            moment.sentence.text().starts_with(moment.node + ":") ||
                             moment.role == report::Moment::Role::fault;
     text += listed(format("{:>8}  {}{}", report::seconds_text(moment.at),
                           names_node ? "" : moment.node + ": ", moment.sentence));

@@ -22,6 +22,7 @@
 #include "reports/story/clues.h"
 #include "reports/story/story.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario {
@@ -78,7 +79,8 @@ std::string sentence_of_workload(const Value& workload) {
 }
 
 std::string line_of(const report::Moment& moment) {
-  const bool names_node = moment.node.empty() || moment.sentence.starts_with(moment.node + " ");
+  const bool names_node =
+      moment.node.empty() || moment.sentence.text().starts_with(moment.node + " ");
   return format("{} {}{}{}", logquake::to_text(moment.at), names_node ? "" : moment.node + ": ",
                 moment.sentence, moment.folded > 0 ? format(" (and {} more)", moment.folded) : "");
 }
@@ -180,8 +182,8 @@ report::ComparedRun beside(const Shrunk& shrunk, const report::RunReport& failin
                            const PassingRun& passing) {
   return {.report = &passing.report,
           .views = views_of(*shrunk.scenario.kit),
-          .title = {"the nearest passing run", "통과하는 가장 가까운 실행"},
-          .own_title = {"the failing run", "실패하는 실행"},
+          .title = Phrase("the nearest passing run"),
+          .own_title = Phrase("the failing run"),
           .about = format("The run that passes is {}.", passing.difference),
           .parting = to_text(difference_of(failing, passing.report), "the failing run",
                              "the passing run")};
@@ -285,7 +287,7 @@ std::vector<NamedFile> files_of_shrunk(const Shrunk& shrunk, const Catalog& cata
 
 std::vector<NamedFile> files_so_far(const Scenario& scenario, const report::RunReport& report) {
   auto files = files_of_scenario(scenario);
-  files.emplace_back("result.json", report::json_report(report));
+  files.emplace_back("result.json", report::stored_json_report(report));
   return files;
 }
 

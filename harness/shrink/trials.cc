@@ -38,7 +38,7 @@ struct PackedTrial {
 PackedTrial run_candidate(const Scenario& scenario, const Trials::Options& options) {
   const auto result =
       scenario::run(scenario, {.seed = options.seed, .invariants = options.invariants});
-  PackedTrial trial{.report = report::json_report(result.report),
+  PackedTrial trial{.report = report::stored_json_report(result.report),
                     .was_healed = result.healing_began.has_value()};
   for (const auto& struck : result.struck) trial.struck.push_back(struck.step);
   const auto end = result.healing_began.value_or(Instant(result.report.simulated));

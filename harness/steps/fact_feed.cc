@@ -8,9 +8,12 @@
 
 #include "harness/run/blocked_link_watcher.h"
 #include "harness/run/report_secrets.h"
+#include "reports/locales/catalogue.h"
 #include "reports/machine/json_report.h"
+#include "reports/plain_text.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -53,6 +56,7 @@ class FactFeed::Lines {
     if (is_fine) fact.sentence.clear();
     hide_secrets(fact, secrets_);
     keep(fact, is_fine);
+    if (const auto* struck = event.as<sim::FaultStruck>()) add_korean(struck->sentence());
   }
 
   void look_at_network() { note(links_.look()); }
@@ -90,6 +94,13 @@ class FactFeed::Lines {
           .level = sim::Level::debug,
           .fields_json = format(R"({{"directions":[{}]}})", joined(directions, ","))},
          false);
+  }
+
+  /// The page makes the Korean sentence of other events from their fields.
+  void add_korean(const Phrase& sentence) {
+    auto& json = kept_.back().json;
+    const auto korean = report::korean().render(secrets_.hide(sentence));
+    json.insert(json.size() - 1, format(R"(,"ko":{})", json_quoted(report::readable(korean))));
   }
 
   void note_group(const sim::Node& node) {

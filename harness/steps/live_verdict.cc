@@ -10,10 +10,12 @@
 #include "harness/scenario/covers_table.h"
 #include "reports/judge/harm_explanation.h"
 #include "reports/judge/judge.h"
+#include "reports/locales/catalogue.h"
 #include "reports/outcome.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/json_text.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -21,12 +23,16 @@ namespace {
 std::string verdict_as_json(std::string_view name, const std::string& headline,
                             const report::RunReport& run, bool is_final = false) {
   using Json = nlohmann::ordered_json;
-  std::vector<std::string> details;
+  const auto& korean = report::korean();
+  std::vector<Phrase> details;
   for (const auto& violation : run.violations)
-    details.push_back(format("{}: {}", violation.checker, violation.message));
+    details.push_back(Phrase("{}: {}", violation.checker, violation.message));
   details.insert(details.end(), run.doubts.begin(), run.doubts.end());
   for (auto& line : report::covers_lines(run.covers)) details.push_back(std::move(line));
-  for (const auto& line : report::not_checked_of(run)) details.push_back("Not checked: " + line);
+  for (const auto& line : report::not_checked_of(run))
+    details.push_back(Phrase("Not checked: {}", line));
+  std::vector<std::string> korean_details;
+  for (const auto& line : details) korean_details.push_back(korean.render(line));
   auto flows = Json::array();
   for (const auto& flow : run.flows) {
     if (!flow.not_checked.empty()) continue;
@@ -45,14 +51,20 @@ std::string verdict_as_json(std::string_view name, const std::string& headline,
                      {"title", each.title},
                      {"what", each.what},
                      {"why", each.why},
-                     {"action", each.action}});
+                     {"action", each.action},
+                     {"ko",
+                      {{"title", korean.render(each.title)},
+                       {"what", korean.render(each.what)},
+                       {"why", korean.render(each.why)},
+                       {"action", korean.render(each.action)}}}});
   }
   const Json verdict{
       {"name", name},
       {"final", is_final},
       {"milliseconds", run.simulated / 1ms},
       {"headline", headline},
-      {"details", details},
+      {"details", texts_of(details)},
+      {"ko", {{"details", korean_details}}},
       {"flows", flows},
       {"harms", harms},
       {"fails_on_data", !run.violations.empty() && run.violations.front().allow.has_value()}};

@@ -54,7 +54,7 @@ TEST_F(OwnInvariants, AnExceptionIsAViolationThatQuotesIt) {
   const auto report = run(orders_, {.invariants = {always("misspelt", misspelt)}}).report;
 
   ASSERT_EQ(report.verdict, report::Verdict::violated);
-  EXPECT_NE(report.violations.at(0).message.find("map::at"), std::string::npos);
+  EXPECT_NE(report.violations.at(0).message.text().find("map::at"), std::string::npos);
 }
 
 TEST_F(OwnInvariants, FailWithATimelineAndACaseThatReproduces) {

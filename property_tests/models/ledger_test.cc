@@ -71,7 +71,8 @@ void compare_with_oracle(std::uint64_t number, const scenario::Catalog& catalog,
   // No defect is planted and nothing is forbidden, so every harm has a setting or a fault as cause.
   ASSERT_NE(report.verdict, report::Verdict::crashed) << report.stop;
   ASSERT_TRUE(report.violations.empty()) << report.violations.front().message;
-  for (const auto& doubt : report.doubts) EXPECT_FALSE(doubt.starts_with("ledger:")) << doubt;
+  for (const auto& doubt : report.doubts)
+    EXPECT_FALSE(doubt.text().starts_with("ledger:")) << doubt;
   const auto has = [&text](std::string_view words) {
     return text.find(words) != std::string::npos;
   };

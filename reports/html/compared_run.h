@@ -8,6 +8,7 @@
 #include "reports/html/page_data.h"
 #include "reports/html/page_lesson.h"
 #include "reports/run_report.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 
@@ -22,9 +23,9 @@ struct PageChange {
 struct ComparedRun {
   const RunReport* report = nullptr;  // must outlive the page's making
   PageViews views{};
-  PageText title{};      // "as it was"
-  PageText own_title{};  // what the page's own run is called beside it: "yours"
-  std::string about{};   // a sentence: how it differs
+  Phrase title{};       // "as it was"
+  Phrase own_title{};   // what the page's own run is called beside it: "yours"
+  std::string about{};  // a sentence: how it differs
   std::vector<PageChange> changes{};
   std::string parting{};  // lines: until when both are alike, and what only one of them tells
   std::optional<PageLesson> lesson{};  // with the stations as this run has them

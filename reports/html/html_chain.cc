@@ -7,9 +7,11 @@
 #include <string_view>
 #include <vector>
 
+#include "reports/locales/html_phrase.h"
 #include "reports/plain_text.h"
 #include "reports/story/way_story.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 namespace {
@@ -25,14 +27,14 @@ Duration rounded(Duration duration) {
 struct Link {
   const sim::RecordedFact* fact;
   std::int64_t skipped = 0;
-  std::string why{};  // it came so late: "waits for broker-3, down from 20.718s to 62.600s"
+  Phrase why{};  // it came so late: "waits for broker-3, down from 20.718s to 62.600s"
 };
 
 /// The way of the thing that the facts deal with, or the causes of the last of them.
 std::vector<Link> links_to(const RunReport& report, const std::vector<sim::EventId>& facts) {
   std::vector<Link> links;
   for (const auto& stop : WayTeller(report).stops_to(facts, most_links))
-    links.push_back({stop.fact, stop.skipped, stop.wait ? stop.wait->why : std::string()});
+    links.push_back({stop.fact, stop.skipped, stop.wait ? stop.wait->why : Phrase()});
   if (links.size() > 1) return links;
   links.clear();
   if (const auto* proof = last_kept(report, facts)) {
@@ -56,7 +58,8 @@ class Chain {
 
   std::string write() const {
     if (links_.empty()) return {};
-    std::string text = "<p class=\"soft\">The events that led to it:</p>\n<ol class=\"chain\">\n";
+    std::string text = format("<p class=\"soft\">{}</p>\n<ol class=\"chain\">\n",
+                              html_phrase(Phrase("The events that led to it:")));
     const sim::RecordedFact* before = nullptr;
     for (std::size_t at = 0; at < links_.size();) {
       const auto next = end_of_alike(at);
@@ -92,13 +95,14 @@ class Chain {
     const auto& fact = *one.fact;
     std::string text;
     if (one.skipped > 0)
-      text += format("<li class=\"step soft\">…{} like it</li>\n", counted(one.skipped, "step"));
+      text += format("<li class=\"step soft\">{}</li>\n",
+                     html_phrase(Phrase("…{} like it", counted(one.skipped, "step"))));
     if (!one.why.empty())
-      text += format("<li class=\"fault\"><span class=\"said\">{}</span></li>\n",
-                     html_escaped(one.why));
+      text +=
+          format("<li class=\"fault\"><span class=\"said\">{}</span></li>\n", html_phrase(one.why));
     const auto passed = before ? rounded(fact.at - before->at) : Duration::zero();
     const auto later =
-        passed > Duration::zero() ? format(", {} later", to_text(passed)) : std::string();
+        passed > Duration::zero() ? html_phrase(Phrase(", {} later", passed)) : std::string();
     const std::string_view role = is_marked(fact)             ? "end"
                                   : faults_.contains(fact.id) ? "fault"
                                                               : "step";
@@ -106,8 +110,8 @@ class Chain {
            format(
                R"(<li class="{}"{}><span class="soft">{}{} · {} · <code>{}</code></span><span class="said">{}{}</span></li>)",
                role, mark_of_(fact.id), seconds_text(fact.at), later,
-               fact.node.empty() ? "simulator" : html_escaped(fact.node), html_escaped(fact.kind),
-               html_escaped(said(fact)), more) +
+               fact.node.empty() ? html_phrase(Phrase("simulator")) : html_escaped(fact.node),
+               html_escaped(fact.kind), html_escaped(said(fact)), more) +
            "\n";
   }
 
@@ -124,7 +128,8 @@ class Chain {
                       html_escaped(fact->node), html_escaped(said(*fact)));
     }
     if (items.empty()) return {};
-    return "<p class=\"soft\">More evidence:</p>\n<ul>\n" + items + "</ul>\n";
+    return format("<p class=\"soft\">{}</p>\n<ul>\n{}</ul>\n",
+                  html_phrase(Phrase("More evidence:")), items);
   }
 
   const RunReport& report_;
@@ -144,8 +149,7 @@ std::string chain_section(const RunReport& report, const Violation& violation,
 
 std::string more_by(std::int64_t count, Instant until) {
   if (count == 0) return {};
-  return format(R"( <span class="soft">…and {} more by {}</span>)", grouped(count),
-                seconds_text(until));
+  return html_remark(Phrase("…and {} more by {}", grouped(count), seconds_text(until)));
 }
 
 }  // namespace logquake::report

@@ -1,7 +1,9 @@
 #include "reports/html/html_clauses.h"
 
+#include "reports/locales/html_phrase.h"
 #include "reports/plain_text.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 namespace {
@@ -46,11 +48,12 @@ std::string clause_mark(const ClauseTexts& clauses, std::string_view name) {
 
 std::string clauses_section(const ClauseTexts& clauses) {
   if (clauses.empty()) return {};
-  std::string out = "<h2 id=\"clauses\">Rules cited</h2>\n<div class=\"card\">\n";
+  std::string out = format("<h2 id=\"clauses\">{}</h2>\n<div class=\"card\">\n",
+                           html_phrase(Phrase("Rules cited")));
   for (const auto& clause : clauses) {
     out += format(R"(<details id="{0}"><summary><span class="clause">{0}</span> {1}</summary>
 )",
-                  html_escaped(clause.name), html_escaped(clause.sentence));
+                  html_escaped(clause.name), html_phrase(Phrase::translatable(clause.sentence)));
     out += paragraphs_of(clause.text);
     out += format(R"(<p class="soft">{}{}<code>{}</code></p></details>
 )",

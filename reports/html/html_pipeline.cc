@@ -5,9 +5,11 @@
 #include <set>
 #include <tuple>
 
+#include "reports/locales/html_phrase.h"
 #include "reports/plain_text.h"
 #include "reports/text/pipeline_text.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 namespace {
@@ -15,6 +17,8 @@ namespace {
 bool carries(const PipelineArrow& arrow, const Flow& flow) {
   return arrow.flow_to == flow.to && (arrow.flow_from.empty() || arrow.flow_from == flow.from);
 }
+
+std::string in_span(const Phrase& phrase) { return format("<span>{}</span>", html_phrase(phrase)); }
 
 /// What another flow counts stands apart, so that the bold numbers are those of the headline.
 std::string harms_html(const Flow& flow) {
@@ -26,18 +30,19 @@ std::string harms_html(const Flow& flow) {
   };
   std::string html;
   for (const auto& [all, harm, state] :
-       {std::tuple(flow.lost, Harm::loss, "lost"),
-        {flow.duplicated, Harm::duplicates, "duplicated"},
-        {flow.stale, Harm::divergence, "stale"},
+       {std::tuple(flow.lost, Harm::loss, Phrase("lost")),
+        {flow.duplicated, Harm::duplicates, Phrase("duplicated")},
+        {flow.stale, Harm::divergence, Phrase("stale")},
         {count_of(Harm::reordering, false) + count_of(Harm::reordering, true), Harm::reordering,
-         "out of order"},
-        {flow.pending, Harm::outage, "pending"}}) {
+         Phrase("out of order")},
+        {flow.pending, Harm::outage, Phrase("pending")}}) {
     const auto elsewhere = count_of(harm, true);
     if (all > elsewhere)
       html += format(R"(<b class="{}">{} <span>{}</span></b>)",
-                     harm == Harm::loss ? "is-lost" : "is-harmed", grouped(all - elsewhere), state);
+                     harm == Harm::loss ? "is-lost" : "is-harmed", grouped(all - elsewhere),
+                     html_phrase(state));
     if (elsewhere > 0)
-      html += format("<span>{} {}, counted elsewhere</span>", grouped(elsewhere), state);
+      html += in_span(Phrase("{} {}, counted elsewhere", grouped(elsewhere), state));
   }
   return html;
 }
@@ -64,9 +69,11 @@ class PipelineDrawing {
     }
     for (const auto& arrow : arrows_) draw_root(arrow.from);  // of a cycle
     for (const auto& [name, part] : parts_) draw_root(name);
-    return format(
-        R"(<div class="pipeline">{}</div>{})", html_,
-        is_cut_ ? R"(<p class="soft">The pipeline has more parts than are drawn.</p>)" : "");
+    return format(R"(<div class="pipeline">{}</div>{})", html_,
+                  is_cut_
+                      ? format(R"(<p class="soft">{}</p>)",
+                               html_phrase(Phrase("The pipeline has more parts than are drawn.")))
+                      : "");
   }
 
   const std::set<std::string>& drawn() const { return drawn_; }
@@ -77,6 +84,14 @@ class PipelineDrawing {
   std::ptrdiff_t arrows_with(const Flow& flow) const {
     return std::ranges::count_if(arrows_,
                                  [&flow](const auto& each) { return carries(each, flow); });
+  }
+
+  Phrase title_of(const std::string& name) const {
+    if (parts_.contains(name)) return parts_.at(name)->name;
+    for (const auto& flow : flows_) {
+      if (flow.from == name || flow.to == name) return flow.from == name ? flow.from : flow.to;
+    }
+    return name;
   }
 
   bool has_room() {
@@ -93,10 +108,11 @@ class PipelineDrawing {
     const PipelinePart unknown;
     const auto& part = parts_.contains(name) ? *parts_.at(name) : unknown;
     const bool is_first = drawn_.insert(name).second;
-    html_ += format(R"(<div class="hop"><div class="box{}{}{}">{}<small>{}</small></div><ul>)",
-                    part.is_store ? " store" : "", part.is_guessed ? " guessed" : "",
-                    part.is_skipped ? " skipped" : "", html_escaped(name),
-                    is_first ? state_of(part) : "as above");
+    html_ +=
+        format(R"(<div class="hop"><div class="box{}{}{}">{}<small>{}</small></div><ul>)",
+               part.is_store ? " store" : "", part.is_guessed ? " guessed" : "",
+               part.is_skipped ? " skipped" : "", html_phrase(title_of(name)),
+               html_phrase(is_first ? Phrase::translatable(state_of(part)) : Phrase("as above")));
     for (const auto& arrow : arrows_) {
       if (!is_first || arrow.from != name || !has_room()) continue;
       html_ += format(R"(<li><div class="edge"><div>{}</div></div>)", counts_on(arrow));
@@ -111,11 +127,10 @@ class PipelineDrawing {
     for (const auto& flow : flows_) {
       if (!carries(arrow, flow)) continue;
       const auto unit = std::string_view(flow.unit).substr(flow.unit.rfind(' ') + 1);
-      html +=
-          !flow.not_checked.empty()
-              ? "<span>not checked</span>"
-              : format("<span>{}</span>{}{}", html_escaped(counted(flow.total, unit)),
-                       harms_html(flow), arrows_with(flow) > 1 ? "<span>(all writers)</span>" : "");
+      html += !flow.not_checked.empty()
+                  ? in_span(Phrase("not checked"))
+                  : format("{}{}{}", in_span(counted(flow.total, unit)), harms_html(flow),
+                           arrows_with(flow) > 1 ? in_span(Phrase("(all writers)")) : "");
     }
     return html;
   }
@@ -138,7 +153,7 @@ std::string pipeline_html(const PipelineView& pipeline, const std::vector<Flow>&
   std::string settings;
   for (const auto& part : pipeline.parts) {
     if (part.settings.empty() || !drawing.drawn().contains(part.name)) continue;
-    settings += format("<div><dt>{}</dt>", html_escaped(part.name));
+    settings += format("<div><dt>{}</dt>", html_phrase(part.name));
     for (const auto& each : part.settings)
       settings += format(R"(<dd><code>{}={}</code> <span class="soft">{}</span></dd>)",
                          html_escaped(each.name), html_escaped(each.value),
@@ -146,10 +161,8 @@ std::string pipeline_html(const PipelineView& pipeline, const std::vector<Flow>&
     settings += "</div>\n";
   }
   if (settings.empty()) return html;
-  return html +
-         format(
-             R"(<details><summary>Settings and their origins</summary><dl class="origins">{}</dl></details>)",
-             settings);
+  return html + format(R"(<details><summary>{}</summary><dl class="origins">{}</dl></details>)",
+                       html_phrase(Phrase("Settings and their origins")), settings);
 }
 
 }  // namespace logquake::report

@@ -14,12 +14,14 @@
 #include "reports/html/html_timeline.h"
 #include "reports/html/page_files.h"
 #include "reports/judge/harm_explanation.h"
+#include "reports/locales/html_phrase.h"
 #include "reports/outcome.h"
 #include "reports/plain_text.h"
 #include "reports/story/story.h"
 #include "reports/story/timeline.h"
 #include "reports/text/flow_table.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 namespace {
@@ -34,6 +36,14 @@ constexpr std::size_t fact_limit = 600;
 constexpr std::size_t fact_limit_of_whole_page = 200;  // its script shows them all
 
 std::string e(std::string_view text) { return html_escaped(text); }
+
+std::string table_head(const std::vector<Phrase>& numbers, const std::vector<Phrase>& texts) {
+  std::string cells;
+  for (const auto& each : numbers)
+    cells += format(R"(<th scope="col" class="num">{}</th>)", html_phrase(each));
+  for (const auto& each : texts) cells += format(R"(<th scope="col">{}</th>)", html_phrase(each));
+  return format("<thead><tr>{}</tr></thead>", cells);
+}
 
 class Page {
  public:
@@ -62,7 +72,7 @@ class Page {
     if (!options_.other && !options_.lesson) picture();
     time_line();
     anomalies();
-    list("pending", "Still pending at the end", report_.pending);
+    list("pending", Phrase("Still pending at the end"), report_.pending);
     story();
     promises();
     faults();
@@ -125,9 +135,9 @@ class Page {
         is_whole_ ? page_style_file() : std::string_view());
   }
 
-  std::string verdict() const {
-    if (!has_passed_with_harm(report_)) return std::string(name_of(report_.verdict));
-    return format("passed, with {}", title_of(outcome_of(report_).front().harm));
+  Phrase verdict() const {
+    if (!has_passed_with_harm(report_)) return Phrase::translatable(name_of(report_.verdict));
+    return Phrase("passed, with {}", title_of(outcome_of(report_).front().harm));
   }
 
   std::string_view tone() const {
@@ -136,46 +146,51 @@ class Page {
     return report_.verdict == Verdict::unknown ? "tone-warn" : "tone-bad";
   }
 
-  void figure(std::string_view name, const std::string& value) {
-    put("<div><dt>{}</dt><dd>{}</dd></div>", e(name), e(value));
+  void figure(const Phrase& name, const Phrase& value) {
+    put("<div><dt>{}</dt><dd>{}</dd></div>", html_phrase(name), html_phrase(value));
   }
 
   void explanation(const HarmExplanation& told) {
-    put(R"(<dl class="explanation"><dt class="{}">{}</dt><dd>{}</dd><dt>Why</dt><dd>{}</dd>)",
-        told.harm == HarmKind::loss ? "is-lost" : "is-harmed", e(told.title), e(told.what),
-        e(told.why));
-    if (!told.action.empty()) put("<dt>What to do</dt><dd>{}</dd>", e(told.action));
+    put(R"(<dl class="explanation"><dt class="{}">{}</dt><dd>{}</dd><dt>{}</dt><dd>{}</dd>)",
+        told.harm == HarmKind::loss ? "is-lost" : "is-harmed", html_phrase(told.title),
+        html_phrase(told.what), html_phrase(Phrase("Why")), html_phrase(told.why));
+    if (!told.action.empty())
+      put("<dt>{}</dt><dd>{}</dd>", html_phrase(Phrase("What to do")), html_phrase(told.action));
     out_ += "</dl>\n";
   }
 
   void banner() {
     put(R"(<header class="card banner {}">)", tone());
-    put(R"(<div class="verdict">{}</div><h1>{}</h1>)", verdict(), e(report_.scenario));
+    put(R"(<div class="verdict">{}</div><h1>{}</h1>)", html_phrase(verdict()), e(report_.scenario));
     if (const auto [word, reason] = verdict_line(report_); !reason.empty())
-      put(R"(<p id="finding"><b>{}</b></p>)", e(as_sentence(reason)));
-    if (report_.changed_from) put(R"(<p id="changed"><b>{}</b></p>)", e(change_text(report_)));
+      put(R"(<p id="finding"><b>{}</b></p>)", html_phrase(as_sentence(reason)));
+    if (report_.changed_from)
+      put(R"(<p id="changed"><b>{}</b></p>)", html_phrase(change_text(report_)));
     for (const auto& each : explanations_of(report_, clauses_)) explanation(each);
     for (const auto& line : covers_lines(report_.covers))
-      put(R"(<p class="covers">{}</p>)", e(line));
-    if (!report_.about.empty()) put("<p>{}</p>", e(report_.about));
+      put(R"(<p class="covers">{}</p>)", html_phrase(line));
+    if (!report_.about.empty()) put("<p>{}</p>", html_phrase(Phrase::translatable(report_.about)));
     out_ += "<dl class=\"figures\">\n";
-    figure("seed", format("{}", report_.seed));
-    figure("simulated time", rounded_text(report_.simulated));
-    figure("real time", rounded_text(report_.wall));
-    figure("events", grouped(report_.events));
+    figure(Phrase("seed"), format("{}", report_.seed));
+    figure(Phrase("simulated time"), rounded_text(report_.simulated));
+    figure(Phrase("real time"), rounded_text(report_.wall));
+    figure(Phrase("events"), grouped(report_.events));
     if (!was_cut_off(report_)) {
-      figure("nodes", format("{}", report_.nodes.size()));
-      figure("faults", format("{}", report_.faults.size()));
+      figure(Phrase("nodes"), format("{}", report_.nodes.size()));
+      figure(Phrase("faults"), format("{}", report_.faults.size()));
     }
-    figure("strategy", report_.strategy);
-    for (const auto& defect : report_.defects) figure("injected bug", defect);
-    for (const auto& setting : report_.settings) figure("randomized setting", setting);
-    for (const auto& [what, count] : report_.counts) figure(what, grouped(count));
-    put(R"(<div><dt>fingerprint</dt><dd class="mono">{}</dd></div>)", hex(report_.fingerprint));
+    figure(Phrase("strategy"), report_.strategy);
+    for (const auto& defect : report_.defects) figure(Phrase("injected bug"), defect);
+    for (const auto& setting : report_.settings) figure(Phrase("randomized setting"), setting);
+    for (const auto& [what, count] : report_.counts)
+      figure(Phrase::translatable(what), grouped(count));
+    put(R"(<div><dt>{}</dt><dd class="mono">{}</dd></div>)", html_phrase(Phrase("fingerprint")),
+        hex(report_.fingerprint));
     out_ += "</dl>\n";
     put(R"(<code class="again" title="reproduces this run">{}</code>)", e(report_.replay_command));
     if (!options_.scenario.empty())
-      out_ += "<p class=\"soft\"><a href=\"#scenario\">Scenario and settings</a></p>\n";
+      put(R"(<p class="soft"><a href="#scenario">{}</a></p>)",
+          html_phrase(Phrase("Scenario and settings")));
     out_ += "</header>\n";
   }
 
@@ -187,8 +202,8 @@ class Page {
     return format(R"( data-fact="{}")", at - rows.begin());
   }
 
-  void section(std::string_view id, std::string_view title) {
-    put(R"(<h2 id="{}">{}</h2>)", id, e(title));
+  void section(std::string_view id, const Phrase& title) {
+    put(R"(<h2 id="{}">{}</h2>)", id, html_phrase(title));
   }
 
   void picture() {
@@ -196,19 +211,23 @@ class Page {
   }
 
   void time_line() {
-    out_ += "<section id=\"timeline\">\n<h2>Nodes over time</h2>\n<div class=\"card wide\">\n";
+    put("<section id=\"timeline\">\n<h2>{}</h2>\n<div class=\"card wide\">",
+        html_phrase(Phrase("Nodes over time")));
     out_ += timeline_svg(timeline_);
-    out_ +=
-        R"(<ul class="legend" aria-hidden="true"><li><i class="k-up"></i>up</li><li><i class="k-paused"></i>paused</li>
-<li><i class="k-down"></i>down</li><li><i class="k-act"></i>activity</li><li><i class="k-dot k-event"></i>key event</li>
-<li><i class="k-dot k-fault"></i>fault</li><li><i class="k-dot k-proof"></i>evidence of a violation</li></ul>
-</div>
-</section>
-)";
+    out_ += R"(<ul class="legend" aria-hidden="true">)";
+    for (const auto& [style, label] : {std::pair("k-up", Phrase("up")),
+                                       {"k-paused", Phrase("paused")},
+                                       {"k-down", Phrase("down")},
+                                       {"k-act", Phrase("activity")},
+                                       {"k-dot k-event", Phrase("key event")},
+                                       {"k-dot k-fault", Phrase("fault")},
+                                       {"k-dot k-proof", Phrase("evidence of a violation")}})
+      put(R"(<li><i class="{}"></i>{}</li>)", style, html_phrase(label));
+    out_ += "</ul>\n</div>\n</section>\n";
   }
 
   void story() {
-    section("story", "Timeline");
+    section("story", Phrase("Timeline"));
     out_ += "<ol class=\"card story\">\n";
     for (const auto& mark : timeline_.marks) moment(mark);
     out_ += "</ol>\n";
@@ -219,13 +238,13 @@ class Page {
     const auto& moment = mark.moment;
     put(R"(<li id="moment-{0}" class="{1}"{6}><span class="no">{0}</span><span class="when">{2}</span><span class="who">{3}</span><span class="said">{4}{5}</span></li>)",
         mark.number, roles[static_cast<std::size_t>(moment.role)], seconds_text(moment.at),
-        e(moment.node), e(moment.sentence), more_by(moment.folded, moment.folded_until),
+        e(moment.node), html_phrase(moment.sentence), more_by(moment.folded, moment.folded_until),
         row_mark(moment.fact));
   }
 
   void violations() {
     if (report_.violations.empty()) return;
-    section("broken", "Violations");
+    section("broken", Phrase("Violations"));
     // Of equal ones the first is told: it stands for all.
     std::vector<std::pair<std::size_t, std::int64_t>> kinds;
     for (std::size_t index = 0; index < report_.violations.size(); ++index) {
@@ -251,10 +270,9 @@ class Page {
     const auto& violation = report_.violations[index];
     put(R"(<article class="card violation" data-finding="{}">)", index);
     put("<h3>{}{}</h3>", e(violation.checker), clause_mark(clauses_, violation.clause));
-    put("<p>{}{}</p>", e(violation.message),
+    put("<p>{}{}</p>", html_phrase(violation.message),
         times == 1 ? std::string()
-                   : format(R"( <span class="soft">({} times; this is the first)</span>)",
-                            grouped(times)));
+                   : html_remark(Phrase("({} times; this is the first)", grouped(times))));
     if (!violation.detail.empty()) {
       put("<pre class=\"drawing\">{}</pre>", html_escaped_lines(violation.detail));
     }
@@ -263,7 +281,9 @@ class Page {
   }
 
   void more(std::size_t all, std::size_t shown) {
-    if (all > shown) put(R"(<p class="soft">…and {} more in result.json</p>)", all - shown);
+    if (all > shown)
+      put(R"(<p class="soft">{}</p>)",
+          html_phrase(Phrase("…and {} more in result.json", all - shown)));
   }
 
   void item(std::string_view sign_class, std::string_view sign, const std::string& text) {
@@ -280,55 +300,54 @@ class Page {
 
   void flows() {
     if (!report_.pipeline.parts.empty()) {
-      section("pipeline", "Pipeline");
+      section("pipeline", Phrase("Pipeline"));
       put(R"(<div class="card">{}</div>)", pipeline_html(report_.pipeline, report_.flows));
     }
     const auto table = flow_table_html(report_.flows);
-    if (!table.empty()) section("flows", "Data flows");
+    if (!table.empty()) section("flows", Phrase("Data flows"));
     out_ += table;
-    list("not-checked", "Not checked", not_checked_of(report_));
-    list("refusals", "Rejected client requests", report_.refusals);
-    list("seen", "Seen on the wire", seen_lines(report_.programs), false);
+    list("not-checked", Phrase("Not checked"), not_checked_of(report_));
+    list("refusals", Phrase("Rejected client requests"), report_.refusals);
+    list("seen", Phrase("Seen on the wire"), verbatim(seen_lines(report_.programs)), false);
   }
 
-  void list(std::string_view id, std::string_view title, const std::vector<std::string>& lines,
+  void list(std::string_view id, const Phrase& title, const std::vector<Phrase>& lines,
             bool is_odd = true) {
     if (lines.empty()) return;
     section(id, title);
     out_ += "<ul class=\"card plain\">\n";
     const auto shown = std::min(lines.size(), row_limit);
     for (std::size_t index = 0; index < shown; ++index)
-      item(is_odd ? "odd" : "soft", is_odd ? "?" : "·", e(lines[index]));
+      item(is_odd ? "odd" : "soft", is_odd ? "?" : "·", html_phrase(lines[index]));
     out_ += "</ul>\n";
     more(lines.size(), shown);
   }
 
   void promises() {
     if (report_.promises.empty()) return;
-    section("promises", "Invariants");
+    section("promises", Phrase("Invariants"));
     out_ += "<ul class=\"card plain\">\n";
     for (const auto& promise : report_.promises) {
       const bool broken = is_broken(promise);
       item(broken ? "no" : "ok", broken ? "✗" : "✓",
            format("<b>{}</b>{} {}", e(promise.checker), clause_mark(clauses_, promise.clause),
-                  e(promise.summary)));
+                  html_phrase(promise.summary)));
     }
     out_ += "</ul>\n";
   }
 
   void anomalies() {
     if (report_.anomalies.empty()) return;
-    section("anomalies", "Allowed by this configuration");
+    section("anomalies", Phrase("Allowed by this configuration"));
     out_ += "<ul class=\"card plain\">\n";
     const auto shown = std::min(report_.anomalies.size(), row_limit);
     for (std::size_t index = 0; index < shown; ++index) {
       const auto& anomaly = report_.anomalies[index];
-      const auto times = anomaly.count > 1 ? format(R"( <span class="soft">({} times)</span>)",
-                                                    grouped(anomaly.count))
-                                           : "";
+      const auto times =
+          anomaly.count > 1 ? html_remark(Phrase("({} times)", grouped(anomaly.count))) : "";
       item("odd", "~",
            format("<b>{}</b>{} {}{}", e(anomaly.checker), clause_mark(clauses_, anomaly.clause),
-                  e(anomaly.message), times));
+                  html_phrase(anomaly.message), times));
     }
     out_ += "</ul>\n";
     more(report_.anomalies.size(), shown);
@@ -336,16 +355,15 @@ class Page {
 
   void faults() {
     if (report_.faults.empty()) return;
-    section("faults", "Injected faults");
-    out_ +=
-        R"(<div class="card wide"><table><thead><tr><th scope="col" class="num">time</th><th scope="col">node</th><th scope="col">fault</th><th scope="col">trigger</th></tr></thead><tbody>
-)";
+    section("faults", Phrase("Injected faults"));
+    put(R"(<div class="card wide"><table>{}<tbody>)",
+        table_head({Phrase("time")}, {Phrase("node"), Phrase("fault"), Phrase("trigger")}));
     const auto shown = std::min(report_.faults.size(), row_limit);
     for (std::size_t index = 0; index < shown; ++index) {
       const auto& fault = report_.faults[index];
       put(R"(<tr{}><td class="num">{}</td><td class="name">{}</td><td>{}</td><td>{}</td></tr>)",
-          row_mark(fault.fact), seconds_text(fault.at), e(fault.node), e(fault.sentence),
-          e(fault.when));
+          row_mark(fault.fact), seconds_text(fault.at), e(fault.node), html_phrase(fault.sentence),
+          html_phrase(fault.when));
     }
     out_ += "</tbody></table></div>\n";
     more(report_.faults.size(), shown);
@@ -375,14 +393,17 @@ class Page {
 
   void facts() {
     const auto chosen = chosen_facts();
-    section("all-facts", "Trace events");
-    put(R"(<details class="card facts"><summary>{} of {} trace events: those cited above, and the first and last of level info or higher</summary>)",
-        grouped(std::ssize(chosen)), grouped(report_.facts_stated));
-    out_ +=
-        R"(<label><input id="filter" type="search" placeholder="filter: broker-2 leader" aria-label="filter the trace events" hidden></label>
-<div class="wide"><table id="facts"><caption>The full trace is in trace.jsonl, next to this file.</caption>
-<thead><tr><th scope="col" class="num">id</th><th scope="col" class="num">cause</th><th scope="col" class="num">time</th><th scope="col">node</th><th scope="col">kind</th><th scope="col">what</th></tr></thead><tbody>
-)";
+    section("all-facts", Phrase("Trace events"));
+    put(R"(<details class="card facts"><summary>{}</summary>)",
+        html_phrase(Phrase("{} of {} trace events: those cited above, and the first and last of "
+                           "level info or higher",
+                           grouped(std::ssize(chosen)), grouped(report_.facts_stated))));
+    put(R"(<label><input id="filter" type="search" placeholder="filter: broker-2 leader" aria-label="filter the trace events" hidden></label>
+<div class="wide"><table id="facts"><caption>{}</caption>
+{}<tbody>)",
+        html_phrase(Phrase("The full trace is in trace.jsonl, next to this file.")),
+        table_head({Phrase("id"), Phrase("cause"), Phrase("time")},
+                   {Phrase("node"), Phrase("kind"), Phrase("what")}));
     for (const auto id : chosen) {
       if (const auto* fact = find_fact(report_, id)) row(*fact);
     }

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "reports/html/html_timeline.h"
+#include "reports/locales/english_page_testing.h"
 #include "reports/sample_report.h"
 #include "sim/testing/golden_file.h"
 
@@ -39,7 +40,7 @@ std::string first_unbalanced(const std::string& page) {
 }
 
 TEST(HtmlReport, NamesTheViolationInItsCard) {
-  const auto page = html_report(sample_violated_run());
+  const auto page = without_translations(html_report(sample_violated_run()));
 
   EXPECT_LT(page.find("<dd>Step 59 was acknowledged"), page.find("</header>"));
 }
@@ -70,7 +71,7 @@ TEST(HtmlReport, ClosesEveryElement) {
 }
 
 TEST(HtmlReport, TellsVerdictCausesFaultsAndTheWayBack) {
-  const auto page = html_report(sample_violated_run());
+  const auto page = without_translations(html_report(sample_violated_run()));
 
   EXPECT_TRUE(contains(page, "<div class=\"verdict\">violated</div>"));
   EXPECT_TRUE(contains(page, "X-INV-1"));

@@ -10,6 +10,7 @@
 #include "reports/html/deflate.h"
 #include "reports/html/page_choice.h"
 #include "reports/html/page_columns.h"
+#include "reports/locales/catalogue.h"
 #include "reports/plain_text.h"
 #include "reports/story/field_values.h"
 #include "reports/story/page_templates.h"
@@ -322,7 +323,7 @@ class Packer {
             {"name", report_.name},
             {"verdict", name_of(report_.verdict)},
             {"stop", report_.stop},
-            {"title", {{"en", head_.title.english}, {"ko", head_.title.korean}}},
+            {"title", {{"en", head_.title.text()}, {"ko", korean().render(head_.title)}}},
             {"settings", head_.settings},
             {"logquake", report_.version},
             {"command", report_.replay_command},
@@ -400,6 +401,7 @@ class Packer {
     Json out = Json::array();
     for (const auto& fault : report_.faults) {
       out.push_back({{"sentence", fault.sentence},
+                     {"ko", korean().render(fault.sentence)},
                      {"when", fault.when},
                      {"at", microseconds(fault.at)},
                      {"machine", machine_of(fault.node)},

@@ -9,6 +9,7 @@
 
 #include "reports/html/page_lesson.h"
 #include "reports/run_report.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 
@@ -34,7 +35,7 @@ struct PageData {
 struct PageHead {
   std::string language = "en";          // in which the page opens: "en" or "ko"
   const PageLesson* lesson = nullptr;   // that the run belongs to
-  PageText title{};                     // what the run is called beside another one
+  Phrase title{};                       // what the run is called beside another one
   std::vector<std::string> settings{};  // that the other one has not: "acks = 1"
 };
 

@@ -1,9 +1,11 @@
 #include "reports/html/page_lesson.h"
 
 #include "reports/html/html_clauses.h"
+#include "reports/locales/catalogue.h"
 #include "reports/plain_text.h"
 #include "sim/base/describe.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 namespace {
@@ -13,30 +15,17 @@ std::string both_languages(const PageText& text) {
                 json_quoted(readable(text.korean)));
 }
 
-/// What the static part says itself.
-struct LessonWords {
-  std::string_view lesson;
-  std::string_view yours;
-  std::string_view right;
-  std::string_view missing;
-  std::string_view own_run;
-  std::string_view own_missing;
-  std::string_view why;
-  std::string_view task;
-};
-constexpr LessonWords english_words{
-    "Lesson",    "your answer",     "correct answer", "This does not happen in this run:",
-    "Your run:", "does not happen", "Why?",           "Now fix it:"};
-constexpr LessonWords korean_words{
-    "레슨",     "내 답",         "정답",         "이 실행에서는 일어나지 않습니다:",
-    "내 실행:", "일어나지 않음", "왜 그럴까요?", "이제 고쳐 보세요:"};
+std::string in(std::string_view language, const Phrase& phrase) {
+  return language == "ko" ? korean().render(phrase) : phrase.text();
+}
 
-std::string answer_line(const PageLesson::Answer& answer, bool is_given, const LessonWords& words,
+std::string answer_line(const PageLesson::Answer& answer, bool is_given,
                         std::string_view language) {
   const auto sign = answer.is_right ? "✓" : is_given ? "✗" : "";
   std::string remark;
-  if (is_given) remark = words.yours;
-  if (answer.is_right) remark += format("{}{}", is_given ? ", " : "", words.right);
+  if (is_given) remark = in(language, Phrase("your answer"));
+  if (answer.is_right)
+    remark += format("{}{}", is_given ? ", " : "", in(language, Phrase("correct answer")));
   return format(R"(<li><span class="sign {}">{}</span>{}{}</li>)"
                 "\n",
                 answer.is_right ? "ok" : "no", sign, marked_up(answer.text.in(language)),
@@ -76,32 +65,33 @@ std::string json_of(const PageLesson& lesson,
 
 std::string lesson_section(const PageLesson& lesson, std::string_view language,
                            const PageLesson* start) {
-  const auto& words = language == "ko" ? korean_words : english_words;
   auto text = format(
       R"(<section id="lesson" class="card" lang="{}">
 <p class="soft">{} {}</p>
 <h2>{}</h2>
 <ul class="plain">
 )",
-      html_escaped(language), words.lesson, lesson.number, marked_up(lesson.question.in(language)));
+      html_escaped(language), in(language, Phrase("Lesson")), lesson.number,
+      marked_up(lesson.question.in(language)));
   for (std::size_t at = 0; at < lesson.answers.size(); ++at)
-    text += answer_line(lesson.answers[at], lesson.given == at, words, language);
+    text += answer_line(lesson.answers[at], lesson.given == at, language);
   text += "</ul>\n<ol>\n";
   for (std::size_t at = 0; at < lesson.stations.size(); ++at) {
     const auto& own = lesson.stations[at];
     const auto& told = start == nullptr ? own : start->stations.at(at);
-    text +=
-        format("<li>{}<br>{}",
-               told.at ? place_of(told) : format(R"(<span class="soft">{}</span>)", words.missing),
-               marked_up(told.say.in(language)));
+    text += format("<li>{}<br>{}",
+                   told.at ? place_of(told)
+                           : format(R"(<span class="soft">{}</span>)",
+                                    in(language, Phrase("This does not happen in this run:"))),
+                   marked_up(told.say.in(language)));
     if (start != nullptr)
-      text += format(R"(<br><span class="soft">{} {}</span>)", words.own_run,
-                     own.at ? place_of(own) : std::string(words.own_missing));
+      text += format(R"(<br><span class="soft">{} {}</span>)", in(language, Phrase("Your run:")),
+                     own.at ? place_of(own) : in(language, Phrase("does not happen")));
     text += "</li>\n";
   }
-  return text + format("</ol>\n<p><b>{}</b> {}</p>\n<p><b>{}</b> {}</p>\n</section>\n", words.why,
-                       marked_up(lesson.why.in(language)), words.task,
-                       marked_up(lesson.task.in(language)));
+  return text + format("</ol>\n<p><b>{}</b> {}</p>\n<p><b>{}</b> {}</p>\n</section>\n",
+                       in(language, Phrase("Why?")), marked_up(lesson.why.in(language)),
+                       in(language, Phrase("Now fix it:")), marked_up(lesson.task.in(language)));
 }
 
 }  // namespace logquake::report

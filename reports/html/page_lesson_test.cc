@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "reports/html/html_report.h"
+#include "reports/locales/english_page_testing.h"
 #include "reports/sample_report.h"
 
 namespace logquake::report {
@@ -84,12 +85,12 @@ TEST(ComparedRun, StandsBelowThePagesOwn) {
   const auto passed = sample_passed_run();
   PageOptions options{.size = PageSize::whole};
   options.other = ComparedRun{.report = &passed,
-                              .title = {"as it was", "원래 실행"},
-                              .own_title = {"yours", "내 실행"},
+                              .title = "as it was",
+                              .own_title = "yours",
                               .changes = {{"a.b", "<1>", ""}},
                               .parting = "both until 2s\n"};
 
-  const auto page = html_page(report, {}, {}, options);
+  const auto page = without_translations(html_page(report, {}, {}, options));
 
   EXPECT_TRUE(holds(page, "<th scope=\"col\">yours</th><th scope=\"col\">as it was</th>"));
   EXPECT_TRUE(holds(page, "<code>a.b</code></th><td><code>&lt;1&gt;</code></td><td>–</td>"));

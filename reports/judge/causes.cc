@@ -6,6 +6,7 @@
 #include "reports/plain_text.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 
@@ -23,7 +24,7 @@ bool is_mere_delay(std::string_view entry) {
 
 std::vector<Diagnosis> diagnoses_of(const RunReport& report) {
   auto all = report.experiments;
-  const auto add = [&](Harm harm, std::string where, bool traced, const std::string& cause) {
+  const auto add = [&](Harm harm, std::string where, bool traced, const Phrase& cause) {
     const auto kind = kind_of(harm == Harm::staleness ? Harm::divergence : harm);
     const auto has_tested_it = [&](const Diagnosis& each) {
       return each.harm == kind &&

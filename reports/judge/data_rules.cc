@@ -4,7 +4,7 @@
 
 #include "reports/judge/findings.h"
 #include "reports/judge/rules.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 namespace {
@@ -51,7 +51,7 @@ void judge_data(const RunReport& observed, const Bans& bans, const RunEnd& end, 
     const auto allow = finding.allowed_by.empty() ? "" : allowance_for(finding).text();
     auto message =
         is_counted ? sentence_of_cause(*finding.flow, *finding.cause) : finding.anomaly->message;
-    if (!allow.empty()) message += format("; to accept this: --allow {}", allow);
+    if (!allow.empty()) message += Phrase("; to accept this: --allow {}", allow);
     result.violations.push_back(
         {.checker = std::string(ledger_checker),
          .message = std::move(message),

@@ -4,6 +4,7 @@
 #include "reports/judge/findings.h"
 #include "reports/judge/rules.h"
 #include "reports/outcome.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 namespace {
@@ -13,7 +14,7 @@ void add_backlog(LinkStatus& link, const RunReport& observed) {
   for (const auto& flow : observed.flows) {
     for (const auto& cause : flow.causes) {
       if (cause.harm != Harm::outage || flow.kind == PipelineStage::outside ||
-          (cause.link.empty() ? flow.to : cause.link) != link.link)
+          (cause.link.empty() ? flow.to.text() : cause.link) != link.link)
         continue;
       link.has_backlog = true;
       if (link.state == LinkState::working) {
@@ -73,8 +74,8 @@ void judge_links(const RunReport& observed, const Bans& bans, const RunEnd& end,
     if (!link.is_dead && retries_after_healing(link, end) >= 5s)
       result.doubts.push_back(
           {DoubtKind::not_checked,
-           "the run ended too soon to tell whether this lasts; raise `settle`: " +
-               dead_link_text(link)});
+           Phrase("the run ended too soon to tell whether this lasts; raise `settle`: {}",
+                  dead_link_text(link))});
     if (!link.is_dead) continue;
     result.violations.push_back(
         {std::string(dead_link_checker), "", dead_link_text(link), now, {}, ""});
@@ -84,7 +85,7 @@ void judge_links(const RunReport& observed, const Bans& bans, const RunEnd& end,
     result.violations.push_back(
         {.checker = std::string(settling_checker),
          .message =
-             format("without any fault, the platform did not settle before the workload: {}; "
+             Phrase("without any fault, the platform did not settle before the workload: {}; "
                     "with first-start = true the workload does not wait for that",
                     end.unsettled),
          .at = now});

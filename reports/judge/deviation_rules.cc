@@ -3,7 +3,7 @@
 
 #include "reports/deviation_text.h"
 #include "reports/judge/rules.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 
@@ -13,8 +13,8 @@ void judge_deviations(const RunReport& observed, Judgement& result) {
   std::set<std::string> reported;
   for (const auto& each : observed.deviations->all) {
     const auto text =
-        format("{} {}: {}{}", each.input, name_of(each.kind), state_text(each),
-               each.lost_by.empty() ? "" : format("; a server lost it ({})", each.lost_by));
+        Phrase("{} {}: {}{}", each.input, name_of(each.kind), state_text(each),
+               each.lost_by.empty() ? "" : Phrase("; a server lost it ({})", each.lost_by));
     if (reported.size() == most || !reported.insert(text).second) continue;
     if (each.is_failure())
       result.violations.push_back({std::string(effects_checker),
@@ -24,7 +24,7 @@ void judge_deviations(const RunReport& observed, Judgement& result) {
                                    {},
                                    each.marker.empty() ? "" : "its marker is " + each.marker});
     if (each.kind == Deviation::Kind::undecided)
-      result.doubts.push_back({DoubtKind::not_checked, format("{}: {}", effects_checker, text)});
+      result.doubts.push_back({DoubtKind::not_checked, Phrase("{}: {}", effects_checker, text)});
   }
 }
 

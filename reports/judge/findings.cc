@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/format.h"
 #include "sim/base/text.h"
 
 namespace logquake::report {
@@ -49,7 +50,7 @@ std::string unit_of(const Anomaly& anomaly) {
 }  // namespace
 
 std::string Finding::where() const {
-  return flow != nullptr ? flow->from + " -> " + flow->to : joined(anomaly->scopes);
+  return flow != nullptr ? format("{} -> {}", flow->from, flow->to) : joined(anomaly->scopes);
 }
 
 bool share_data(const std::vector<std::string>& one, const std::vector<std::string>& other) {

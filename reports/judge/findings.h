@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "reports/run_report.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 
@@ -17,9 +18,9 @@ struct Finding {
   Harm harm = Harm::loss;
   std::int64_t count = 0;
   std::string unit;
-  std::string allowed_by;
+  Phrase allowed_by;
   std::string entry;  // see FlowCause
-  std::string why;
+  Phrase why;
   bool is_program_bug = false;
   // Exactly one of these has counted it.
   const Flow* flow = nullptr;

@@ -5,7 +5,7 @@
 #include "reports/judge/findings.h"
 #include "reports/judge/rules.h"
 #include "reports/plain_text.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 
 namespace logquake::report {
@@ -50,20 +50,20 @@ class FlowRules {
     }
     if (has_data || (ban.scope.empty() && !is_counted_in_flows(ban.harm))) return;
     doubt(DoubtKind::no_work,
-          format("--forbid {} had nothing to check: {}", ban.text(),
+          Phrase("--forbid {} had nothing to check: {}", ban.text(),
                  ban.scope.empty() || scopes.empty()
-                     ? "no record was acknowledged and no row committed"
-                     : "the run has data in " + joined({scopes.begin(), scopes.end()})));
+                     ? Phrase("no record was acknowledged and no row committed")
+                     : Phrase("the run has data in {}", joined({scopes.begin(), scopes.end()}))));
   }
 
   void require_causes(const Flow& flow) {
     if (!flow.adds_up())
-      doubt(DoubtKind::inconsistent, format("the columns from {} to {} do not add up to its {}",
+      doubt(DoubtKind::inconsistent, Phrase("the columns from {} to {} do not add up to its {}",
                                             flow.from, flow.to, counted(flow.total, flow.unit)));
     for (const auto& cause : flow.causes) {
       if (cause.allowed_by.empty() && !cause.is_upstream)
         doubt(DoubtKind::unexplained,
-              "no setting or fault explains it: " + sentence_of_cause(flow, cause));
+              Phrase("no setting or fault explains it: {}", sentence_of_cause(flow, cause)));
     }
   }
 
@@ -73,7 +73,7 @@ class FlowRules {
     const bool is_outside = flow.kind == PipelineStage::outside;
     if (is_counted_in_flows(ban.harm) && !is_outside && !flow.not_checked.empty() &&
         flow.kind != PipelineStage::leads_to)
-      doubt(DoubtKind::not_checked, format("--forbid {} cannot be checked from {} to {}: {}",
+      doubt(DoubtKind::not_checked, Phrase("--forbid {} cannot be checked from {} to {}: {}",
                                            ban.text(), flow.from, flow.to, flow.not_checked));
     const bool must_arrive = is_counted_in_flows(ban.harm) && ban.harm != Harm::duplicates &&
                              ban.harm != Harm::reordering &&
@@ -82,18 +82,18 @@ class FlowRules {
       if (bans_cause(ban, flow, cause) && add_once(forbidden_, cause))
         result_.violations.push_back(
             {.checker = std::string(ledger_checker),
-             .message = "forbidden by this scenario: " + sentence_of_cause(flow, cause),
+             .message = Phrase("forbidden by this scenario: {}", sentence_of_cause(flow, cause)),
              .at = Instant(observed_.simulated),
              .facts = cause.facts,
              .forbidden = Anomaly{.count = 0, .harm = cause.harm}});
       if (must_arrive && cause.harm == Harm::outage && add_once(doubted_, cause))
-        doubt(DoubtKind::not_checked, format("--forbid {} cannot be checked: {}", ban.text(),
+        doubt(DoubtKind::not_checked, Phrase("--forbid {} cannot be checked: {}", ban.text(),
                                              sentence_of_cause(flow, cause)));
     }
   }
 
-  void doubt(DoubtKind kind, const std::string& why) {
-    result_.doubts.push_back({kind, format("{}: {}", ledger_checker, why)});
+  void doubt(DoubtKind kind, const Phrase& why) {
+    result_.doubts.push_back({kind, Phrase("{}: {}", ledger_checker, why)});
   }
 
   const RunReport& observed_;
@@ -104,16 +104,16 @@ class FlowRules {
 
 }  // namespace
 
-std::string sentence_of_cause(const Flow& flow, const FlowCause& cause) {
-  const auto* state = cause.harm == Harm::loss         ? "lost"
-                      : cause.harm == Harm::duplicates ? "duplicated"
-                      : cause.harm == Harm::reordering ? "out of order"
-                      : cause.harm == Harm::divergence ? "stale or wrong"
-                                                       : "still pending";
+Phrase sentence_of_cause(const Flow& flow, const FlowCause& cause) {
+  const Phrase state = cause.harm == Harm::loss         ? "lost"
+                       : cause.harm == Harm::duplicates ? "duplicated"
+                       : cause.harm == Harm::reordering ? Phrase("out of order")
+                       : cause.harm == Harm::divergence ? Phrase("stale or wrong")
+                                                        : Phrase("still pending");
   const bool names_setting = !cause.allowed_by.empty() && cause.harm != Harm::outage;
-  return format("{} of {} from {} to {} {} {}{}: {}", grouped(cause.count),
+  return Phrase("{} of {} from {} to {} {} {}{}: {}", grouped(cause.count),
                 counted(flow.total, flow.unit), flow.from, flow.to, cause.count == 1 ? "is" : "are",
-                state, names_setting ? format(" ({})", cause.allowed_by) : "", cause.why);
+                state, names_setting ? Phrase(" ({})", cause.allowed_by) : "", cause.why);
 }
 
 bool is_forbidden(const Bans& bans, const Flow& flow, const FlowCause& cause) {

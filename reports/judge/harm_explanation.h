@@ -7,15 +7,16 @@
 #include "reports/clause_text.h"
 #include "reports/run_report.h"
 #include "sim/base/fields.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 
 struct HarmExplanation {
   HarmKind harm = HarmKind::none;
-  std::string title{};  // "Data loss"
-  std::string what{};   // happened, and to how much
-  std::string why{};
-  std::string action{};  // empty unless RunReport::actions has one
+  Phrase title{};  // "Data loss"
+  Phrase what{};   // happened, and to how much
+  Phrase why{};
+  Phrase action{};  // empty unless RunReport::actions has one
 
   bool operator==(const HarmExplanation&) const = default;
   LOGQUAKE_FIELDS(harm, title, what, why, action);
@@ -28,11 +29,11 @@ std::vector<HarmExplanation> explanations_of(const RunReport& report,
 /// The verdict of a run with its reason: {"DATA LOSS", "PASSED, because this configuration allows it; ..."}.
 struct VerdictLine {
   std::string word;
-  std::string reason;  // empty for a plain pass
+  Phrase reason;  // empty for a plain pass
 };
 VerdictLine verdict_line(const RunReport& report);
 
 /// With a capital and a full stop. A name such as "broker-1" or "acks=1" keeps its spelling.
-std::string as_sentence(std::string text);
+Phrase as_sentence(const Phrase& text);
 
 }  // namespace logquake::report

@@ -79,7 +79,7 @@ TEST(HarmExplanations, BeginWithTheHarmThatFailsTheRun) {
 
   const auto told = explanations_of(report);
   ASSERT_EQ(told.size(), 2U);
-  EXPECT_TRUE(told[0].what.starts_with("1 of 108 acknowledged records was duplicated"));
+  EXPECT_TRUE(told[0].what.text().starts_with("1 of 108 acknowledged records was duplicated"));
   EXPECT_EQ(told[1].harm, HarmKind::loss);
   EXPECT_EQ(verdict_line(report).reason, "this scenario forbids duplicates");
 }

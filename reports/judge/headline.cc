@@ -7,6 +7,7 @@
 #include "reports/plain_text.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 
 namespace logquake::report {
@@ -21,13 +22,30 @@ HarmTotal& total_for(std::vector<HarmTotal>& totals, Harm harm, std::uint64_t se
   return *place;
 }
 
-void add_reason(HarmTotal& total, const std::string& allowed_by) {
+void add_reason(HarmTotal& total, const Phrase& allowed_by) {
   if (!allowed_by.empty() && std::ranges::count(total.allowed_by, allowed_by) == 0)
     total.allowed_by.push_back(allowed_by);
 }
 
 /// ZooKeeper promises no more than its reads and locks give.
 bool is_headline_harm(Harm harm) { return harm != Harm::stale_reads && harm != Harm::lost_locks; }
+
+/// Leaves out what is between the first ": " and the last cause of a Java exception.
+std::string root_cause_text(std::string error) {
+  const auto subject_end = error.find(": ");
+  constexpr std::string_view caused_by = "\nCaused by: ";
+  if (const auto last = error.rfind(caused_by); last != std::string::npos && subject_end < last)
+    error.erase(subject_end + 2, last + caused_by.size() - subject_end - 2);
+  std::ranges::replace(error, '\n', ' ');
+  return error.substr(0, error.find_last_not_of(' ') + 1);
+}
+
+Phrase with_root_causes(const Phrase& error) {
+  if (error.pattern().empty()) return root_cause_text(error);
+  std::vector<Phrase> arguments;
+  for (const auto& each : error.arguments()) arguments.push_back(with_root_causes(each));
+  return Phrase::filled(error.pattern(), std::move(arguments));
+}
 
 std::string also_text(const HarmTotal& total, std::int64_t runs) {
   return format(" Also {}: {}.",
@@ -36,7 +54,7 @@ std::string also_text(const HarmTotal& total, std::int64_t runs) {
 }
 
 std::string dead_link_headline(const RunReport& report, const LinkStatus& link) {
-  auto text = "OUTAGE: " + dead_link_text(link);
+  auto text = "OUTAGE: " + dead_link_text(link).text();
   if (!text.ends_with('.')) text += '.';
   if (!link.allowed_by.empty()) text += format(" Cause: {}.", link.allowed_by);
   const auto is_own = [](const Violation& each) { return each.checker == dead_link_checker; };
@@ -74,13 +92,9 @@ std::string harms_beside_doubt(const RunReport& report) {
 
 }  // namespace
 
-std::string root_cause_line(std::string error) {
-  constexpr std::string_view caused_by = "\nCaused by: ";
-  if (const auto last = error.rfind(caused_by), subject = error.find(": ");
-      last != std::string::npos && subject < last)
-    error.erase(subject + 2, last + caused_by.size() - subject - 2);
-  std::ranges::replace(error, '\n', ' ');
-  return error.substr(0, error.find_last_not_of(' ') + 1);
+Phrase root_cause_line(const Phrase& error) {
+  auto text = root_cause_text(error);
+  return text == error ? error : with_root_causes(error).spelt(std::move(text));
 }
 
 std::vector<HarmTotal> outcome_of(const RunReport& report) {
@@ -99,11 +113,14 @@ std::vector<HarmTotal> outcome_of(const RunReport& report) {
   return totals;
 }
 
-std::string dead_link_text(const LinkStatus& link) {
-  const auto* state = link.state == LinkState::failed     ? "has stopped"
-                      : link.state == LinkState::retrying ? "keeps failing"
-                                                          : "is stuck";
-  return format("{} {}: {}", link.link, state, root_cause_line(link.error));
+Phrase dead_link_state(const LinkStatus& link) {
+  if (link.state == LinkState::failed) return Phrase("{} has stopped", link.link);
+  if (link.state == LinkState::retrying) return Phrase("{} keeps failing", link.link);
+  return Phrase("{} is stuck", link.link);
+}
+
+Phrase dead_link_text(const LinkStatus& link) {
+  return Phrase("{}: {}", dead_link_state(link), root_cause_line(link.error));
 }
 
 std::string harm_headline(const RunReport& report) {
@@ -135,36 +152,37 @@ void add_outcome(std::vector<HarmTotal>& all, const std::vector<HarmTotal>& more
   }
 }
 
-std::string amount_text(const HarmTotal& total, std::int64_t runs) {
+Phrase amount_text(const HarmTotal& total, std::int64_t runs) {
   constexpr std::size_t most_reasons = 3;  // chosen: a swarm has dozens
-  std::string text;
+  Phrase text;
   for (const auto& [unit, count] : total.counts) {
-    if (unit != uncounted_unit) text += (text.empty() ? "" : " and ") + counted(count, unit);
+    if (unit != uncounted_unit)
+      text += (text.empty() ? "" : Phrase(" and ")) + counted(count, unit);
   }
-  if (text.empty()) text = "reported by a checker";
-  if (runs > 0) text += format(" in {} of {}", grouped(total.runs), counted(runs, "run"));
+  if (text.empty()) text = Phrase("reported by a checker");
+  if (runs > 0) text += Phrase(" in {} of {}", grouped(total.runs), counted(runs, "run"));
   const auto& reasons = total.allowed_by;
   for (std::size_t at = 0; at < std::min(reasons.size(), most_reasons); ++at)
     text += (at == 0 ? " (" : "; ") + root_cause_line(reasons[at]);
-  if (reasons.size() > most_reasons) text += format("; {} more", reasons.size() - most_reasons);
+  if (reasons.size() > most_reasons) text += Phrase("; {} more", reasons.size() - most_reasons);
   return reasons.empty() ? text : text + ")";
 }
 
-std::string_view title_of(Harm harm) {
+Phrase title_of(Harm harm) {
   switch (harm) {
     case Harm::loss:
-      return "data loss";
+      return Phrase("data loss");
     case Harm::divergence:
     case Harm::staleness:
-      return "stale or wrong data";
+      return Phrase("stale or wrong data");
     case Harm::outage:
-      return "an outage";
+      return Phrase("an outage");
     case Harm::imprecision:
-      return "loss of precision";
+      return Phrase("loss of precision");
     case Harm::double_runs:
-      return "double runs of a job";
+      return Phrase("double runs of a job");
     default:
-      return name_of(harm);
+      return Phrase::translatable(name_of(harm));
   }
 }
 
@@ -185,7 +203,7 @@ std::string passed_text(const std::vector<HarmTotal>& outcome, std::int64_t runs
   auto text = format(
       "{}{}: {}. PASSED, because {}; --forbid {} fails on it.",
       first.harm == Harm::outage ? "OUTAGE" : upper_case(title),
-      is_allowed ? "" : blame_text(first).substr(title.size()), amount_text(first, runs),
+      is_allowed ? "" : blame_text(first).substr(title.text().size()), amount_text(first, runs),
       is_allowed ? "this configuration allows it" : "nothing forbids it", name_of(first.harm));
   for (std::size_t at = 1; at < outcome.size(); ++at) text += also_text(outcome[at], runs);
   return text;
@@ -195,29 +213,29 @@ bool has_passed_with_harm(const RunReport& report) {
   return report.verdict == Verdict::passed && !outcome_of(report).empty();
 }
 
-std::vector<std::string> not_checked_of(const RunReport& report) {
-  std::vector<std::string> lines;
+std::vector<Phrase> not_checked_of(const RunReport& report) {
+  std::vector<Phrase> lines;
   for (const auto& flow : report.flows) {
     if (!flow.not_checked.empty())
-      lines.push_back(format("{} to {}: {}", flow.from, flow.to, flow.not_checked));
+      lines.push_back(Phrase("{} to {}: {}", flow.from, flow.to, flow.not_checked));
     if (!flow.not_compared.empty())
       lines.push_back(
-          format("{} to {}: the values of {}, which a transformation or a connector converts",
+          Phrase("{} to {}: the values of {}, which a transformation or a connector converts",
                  flow.from, flow.to, joined(flow.not_compared)));
   }
   return lines;
 }
 
-std::string cause_text(const FlowCause& cause) {
-  const auto* state = cause.harm == Harm::loss         ? "lost"
-                      : cause.harm == Harm::duplicates ? "duplicated"
-                      : cause.harm == Harm::reordering ? "out of order"
-                      : cause.harm == Harm::divergence ? "stale or wrong"
-                      : cause.harm == Harm::filtering  ? "removed"
-                                                       : "pending";
+Phrase cause_text(const FlowCause& cause) {
+  const Phrase state = cause.harm == Harm::loss         ? "lost"
+                       : cause.harm == Harm::duplicates ? "duplicated"
+                       : cause.harm == Harm::reordering ? Phrase("out of order")
+                       : cause.harm == Harm::divergence ? Phrase("stale or wrong")
+                       : cause.harm == Harm::filtering  ? "removed"
+                                                        : "pending";
   const bool names_setting = !cause.allowed_by.empty() && cause.harm != Harm::outage;
-  return format("{} {}{}: {}", grouped(cause.count), state,
-                names_setting ? format(" ({})", cause.allowed_by) : "", cause.why);
+  return Phrase("{} {}{}: {}", grouped(cause.count), state,
+                names_setting ? Phrase(" ({})", cause.allowed_by) : "", cause.why);
 }
 
 }  // namespace logquake::report

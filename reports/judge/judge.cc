@@ -5,21 +5,21 @@
 #include "reports/judge/findings.h"
 #include "reports/judge/rules.h"
 #include "reports/outcome.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 namespace {
 
 void judge_gaps(const RunReport& observed, Judgement& result) {
-  const auto add = [&result](std::string_view label, const std::vector<std::string>& gaps) {
+  const auto add = [&result](const Phrase& label, const std::vector<Phrase>& gaps) {
     for (const auto& gap : gaps)
       result.doubts.push_back(
-          {DoubtKind::not_checked, format("--forbid gaps: {}: {}", label, gap)});
+          {DoubtKind::not_checked, Phrase("--forbid gaps: {}: {}", label, gap)});
   };
-  add("guessed", observed.covers.guessed);
-  add("left out", observed.covers.left_out);
-  add("notice", observed.covers.notices);
-  add("not checked", not_checked_of(observed));
+  add(Phrase("guessed"), verbatim(observed.covers.guessed));
+  add(Phrase("left out"), verbatim(observed.covers.left_out));
+  add(Phrase("notice"), verbatim(observed.covers.notices));
+  add(Phrase("not checked"), not_checked_of(observed));
 }
 
 /// A sink that has written nothing had work if records are waiting for it.
@@ -54,8 +54,8 @@ Judgement judge(const RunReport& observed, const Bans& bans, const RunEnd& end) 
     result.stop = end.crash;
   } else if (!result.violations.empty()) {
     result.verdict = Verdict::violated;
-    result.stop =
-        result.violations.front().allow ? "data is lost or wrong" : "an invariant was violated";
+    result.stop = result.violations.front().allow ? Phrase("data is lost or wrong")
+                                                  : Phrase("an invariant was violated");
   } else if (!end.limit.empty()) {
     result.verdict = Verdict::unknown;
     result.stop = end.limit;
@@ -75,7 +75,7 @@ Judgement judge(const RunReport& observed, const Bans& bans, const RunEnd& end) 
         std::ranges::all_of(observed.flows, end.has_unused_writer ? +is_drained : +is_empty);
     result.doubts = std::move(doubts);
   } else {
-    result.stop = "the workload is done and everything has converged";
+    result.stop = Phrase("the workload is done and everything has converged");
   }
   return result;
 }

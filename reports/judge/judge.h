@@ -8,6 +8,7 @@
 
 #include "reports/bans.h"
 #include "reports/run_report.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 
@@ -27,22 +28,21 @@ struct RunEnd {
   };
   Phase phase = Phase::cut_short;
   std::string crash{};
-  std::string limit{};          // that the run has reached
+  Phrase limit{};               // that the run has reached
   std::vector<Doubt> doubts{};  // of the runner and the checkers
   Instant healed{};
   bool has_drawn_faults = false;
   bool has_gone_nodes = false;  // which the scenario keeps down
   bool has_failed_program =
-      false;  // which cannot run, so its data waits for no fault of the pipeline
-  std::string
-      unsettled{};  // what the platform still lacked when the wait before the workload ended
+      false;           // which cannot run, so its data waits for no fault of the pipeline
+  Phrase unsettled{};  // what the platform still lacked when the wait before the workload ended
   bool has_unused_writer = false;  // one of the scenario's writers has written nothing
   bool has_failed_step = false;    // a step never succeeded, and one of the doubts says so
 };
 
 struct Judgement {
   Verdict verdict = Verdict::passed;
-  std::string stop{};
+  Phrase stop{};
   std::vector<Violation> violations{};  // the checkers' first
   std::vector<Doubt> doubts{};          // only of an unknown run
   std::vector<LinkStatus> links{};

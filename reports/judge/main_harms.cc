@@ -20,7 +20,7 @@ MainHarm& harm_behind(const Violation& violation, std::vector<MainHarm>& all) {
     if (each.dead_link == nullptr || violation.forbidden) return false;
     const auto& error = each.dead_link->error;
     return violation.checker == liveness_checker ||
-           (!error.empty() && violation.message.find(error) != std::string::npos);
+           (!error.empty() && violation.message.text().find(error) != std::string::npos);
   };
   if (violation.checker == dead_link_checker || std::ranges::any_of(all, is_its_cause))
     return harm_of_kind(HarmKind::outage, all);

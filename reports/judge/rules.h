@@ -2,6 +2,7 @@
 #pragma once
 
 #include "reports/judge/judge.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 
@@ -12,7 +13,7 @@ void judge_flows(const RunReport& observed, const Bans& bans, const RunEnd& end,
 /// Lost or wrong data, and data that never arrives, is a violation unless an allowance covers it.
 void judge_data(const RunReport& observed, const Bans& bans, const RunEnd& end, Judgement& result);
 /// "3 of 10 rows from table a to table b are lost (sync_binlog=0): ...".
-std::string sentence_of_cause(const Flow& flow, const FlowCause& cause);
+Phrase sentence_of_cause(const Flow& flow, const FlowCause& cause);
 
 /// A deviation that is a failure is a violation, and an undecided one is a doubt.
 void judge_deviations(const RunReport& observed, Judgement& result);

@@ -1,16 +1,20 @@
 #include "reports/machine/json_report.h"
 
 #include <nlohmann/json.hpp>
+#include <set>
 
 #include "reports/judge/causes.h"
 #include "reports/judge/harm_explanation.h"
+#include "reports/locales/phrase_json.h"
 #include "reports/machine/schema.h"
 #include "reports/outcome.h"
 #include "reports/plain_text.h"
+#include "reports/report_phrases.h"
 #include "sim/base/ascii.h"
 #include "sim/base/describe.h"
 #include "sim/base/format.h"
 #include "sim/base/json_text.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 namespace {
@@ -147,9 +151,7 @@ Json nodes_of(const RunReport& report) {
   return out;
 }
 
-}  // namespace
-
-std::string json_report(const RunReport& report) {
+Json report_json(const RunReport& report) {
   Json out = {{"schema_version", result_schema_version},
               {"logquake", report.version},
               {"verdict", name_of(report.verdict)},
@@ -202,6 +204,22 @@ std::string json_report(const RunReport& report) {
     change["other_scenario"] = then->has_other_scenario;
     change["message"] = change_text(report);
   }
+  return out;
+}
+
+}  // namespace
+
+std::string json_report(const RunReport& report) {
+  return printed_json(report_json(report), 2) + "\n";
+}
+
+std::string stored_json_report(const RunReport& report) {
+  auto out = report_json(report);
+  std::set<std::string_view> stored;
+  for_each_phrase(report, [&](const Phrase& phrase) {
+    if (!phrase.pattern().empty() && stored.insert(phrase).second)
+      out["phrases"].push_back(phrase_json(phrase));
+  });
   return printed_json(out, 2) + "\n";
 }
 

@@ -11,6 +11,8 @@ namespace logquake::report {
 /// result.json: the whole report but its facts, as indented JSON with the fields in a fixed order.
 /// Bytes that are no UTF-8 become U+FFFD. Ends with a line break.
 std::string json_report(const RunReport& report);
+/// The same with the key `phrases`, from which a reader of the file can translate its messages.
+std::string stored_json_report(const RunReport& report);
 
 /// One fact as one line of JSON, without the line break.
 std::string trace_line(const sim::RecordedFact& fact);

@@ -115,6 +115,8 @@ constexpr std::string_view result_schema = R"json({
         "facts": {"type": "array", "items": {"type": "integer"}, "description": "ids in trace.jsonl"},
         "detail": {"type": "string", "description": "optional preformatted text"},
         "allow": {"type": "string", "description": "the value for --allow, if the harm fails by default"}}}},
+    "phrases": {"type": "array", "items": {"type": "object", "required": ["text"]},
+      "description": "only in the stored file: the template and arguments of each message, for translation"},
     "first_start": {"type": "boolean", "description": "the faults did not wait for a settled platform"},
     "anomalies": {"type": "array", "items": {
       "type": "object", "required": ["checker", "clause", "message", "count"],

@@ -2,13 +2,17 @@
 #pragma once
 
 #include <bitset>
+#include <concepts>
 #include <cstdint>
 #include <functional>
 #include <map>
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
+
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 
@@ -26,6 +30,11 @@ class Secrets {
 
   /// Also hides unknown values where the syntax leaves no doubt, such as a real client's.
   std::string hide(std::string_view text) const;
+  /// A phrase with a secret loses its template, whose arguments would still have the secret.
+  Phrase hide(const std::same_as<Phrase> auto& phrase) const {
+    auto hidden = hide(std::string_view(phrase));
+    return hidden == phrase ? phrase : Phrase(std::move(hidden));
+  }
   /// Hides no unknown values.
   std::string hide_known(std::string_view text) const;
   /// For a file that is read again: in YAML the stars are quoted, or they would be an alias.

@@ -58,9 +58,9 @@ StruckFault with_values(const RunReport& report, StruckFault fault) {
   using Trigger = StruckFault::Trigger;
   if (fault.trigger != Trigger::untold) return fault;
   if (fault.node.empty()) fault.node = node_of(report, fault.sentence);
-  fault.trigger = fault.when.empty() || fault.when.starts_with("at ") ? Trigger::instant
-                  : fault.when.starts_with("on ")                     ? Trigger::fact
-                                                                      : Trigger::step;
+  fault.trigger = fault.when.empty() || fault.when.text().starts_with("at ") ? Trigger::instant
+                  : fault.when.text().starts_with("on ")                     ? Trigger::fact
+                                                                             : Trigger::step;
   if (fault.trigger == Trigger::fact) fault.where = where_of(fault.when);
   return fault;
 }

@@ -9,7 +9,7 @@
 #include "reports/story/interest.h"
 #include "reports/story/older_texts.h"
 #include "reports/story/way_story.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 namespace {
@@ -56,7 +56,7 @@ Moment moment_of(const StruckFault& fault) {
           .fact = fault.fact,
           .node = fault.node,
           .kind = {},
-          .sentence = tells_its_trigger(fault) ? format("{} ({})", fault.sentence, fault.when)
+          .sentence = tells_its_trigger(fault) ? Phrase("{} ({})", fault.sentence, fault.when)
                                                : fault.sentence};
 }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "reports/run_report.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 
@@ -24,7 +25,7 @@ struct Moment {
   sim::EventId fact;        // zero for a fault that no fact states
   std::string node;         // empty for the world outside the nodes
   std::string kind;         // "broker.isr-shrank"; empty for faults
-  std::string sentence;     // for faults with their trigger
+  Phrase sentence;          // for faults with their trigger
   std::int64_t folded = 0;  // so many more of this kind (of faults: so many faults) follow closely
   Instant folded_until{};   // when the last of them came
 };

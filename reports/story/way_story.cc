@@ -9,6 +9,7 @@
 #include "reports/story/older_texts.h"
 #include "sim/base/describe.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 
 namespace logquake::report {
@@ -155,10 +156,10 @@ std::optional<Wait> WayTeller::wait_between(const Way& way, const sim::RecordedF
     if (absent < least_wait || absent <= longest) continue;
     longest = absent;
     const auto span =
-        format("{} from {} to {}", away->state, seconds_text(away->from), seconds_text(away->to));
+        Phrase("{} from {} to {}", away->state, seconds_text(away->from), seconds_text(away->to));
     // Who is away for the smaller part of it explains its end at most.
-    wait.why = absent * 2 >= wait.length ? format("waits for {}, {}", machine, span)
-                                         : format("{} is {}", machine, span);
+    wait.why = absent * 2 >= wait.length ? Phrase("waits for {}, {}", machine, span)
+                                         : Phrase("{} is {}", machine, span);
   }
   if (!wait.why.empty()) return wait;
   wait.why = fault_between(machines, before.at, after.at);
@@ -200,8 +201,8 @@ std::string WayTeller::server_of(const std::string& part, Instant at) const {
   return server;
 }
 
-std::string WayTeller::fault_between(const std::vector<std::string>& machines, Instant from,
-                                     Instant to) const {
+Phrase WayTeller::fault_between(const std::vector<std::string>& machines, Instant from,
+                                Instant to) const {
   for (const auto& fault : report_.faults) {
     if (fault.at < from || fault.at > to) continue;
     const auto* fact = find_fact(report_, fault.fact);
@@ -209,7 +210,7 @@ std::string WayTeller::fault_between(const std::vector<std::string>& machines, I
       return fault.node == machine ||
              (fact != nullptr && fact->fields_json.find(json_quoted(machine)) != std::string::npos);
     });
-    if (strikes) return format("at {} {}", seconds_text(fault.at), fault.sentence);
+    if (strikes) return Phrase("at {} {}", seconds_text(fault.at), fault.sentence);
   }
   return {};
 }

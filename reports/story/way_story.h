@@ -11,13 +11,14 @@
 
 #include "reports/run_report.h"
 #include "reports/story/ways.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::report {
 
 /// A while in which nothing happened to the thing, and what explains it.
 struct Wait {
   Duration length{};
-  std::string why{};  // "waits for broker-3, down from 20.718s to 62.600s"; may be empty
+  Phrase why{};  // "waits for broker-3, down from 20.718s to 62.600s"; may be empty
   std::vector<const sim::RecordedFact*> meanwhile{};  // what happened to those it depends on
 };
 
@@ -60,8 +61,7 @@ class WayTeller {
   std::optional<Stretch> absence(const std::string& machine, Instant from, Instant to) const;
   /// Who served the part of a name at that instant; empty where nobody is known.
   std::string server_of(const std::string& part, Instant at) const;
-  std::string fault_between(const std::vector<std::string>& machines, Instant from,
-                            Instant to) const;
+  Phrase fault_between(const std::vector<std::string>& machines, Instant from, Instant to) const;
 
   const RunReport& report_;
   Ways ways_;

@@ -41,8 +41,8 @@ std::string caveat_lines(const RunReport& report, const TextOptions& options, st
   };
   if (!report.doubts.empty())
     add("  Also unknown: ", {report.doubts.begin() + 1, report.doubts.end()});
-  add("  Not checked: ", not_checked_of(report));
-  add("  Rejected: ", report.refusals);
+  add("  Not checked: ", texts_of(not_checked_of(report)));
+  add("  Rejected: ", texts_of(report.refusals));
   std::vector<std::string> notes;
   for (const auto& link : report.links) {
     if (link.state != LinkState::working && !link.is_dead)

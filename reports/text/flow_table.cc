@@ -4,9 +4,11 @@
 #include <array>
 #include <string_view>
 
+#include "reports/locales/html_phrase.h"
 #include "reports/outcome.h"
 #include "reports/plain_text.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 
 namespace logquake::report {
@@ -108,22 +110,25 @@ std::string flow_counts_text(const std::vector<Flow>& flows, std::size_t columns
 std::string flow_table_html(const std::vector<Flow>& flows) {
   const auto shown = followed_flows(flows);
   if (shown.empty()) return {};
-  std::string html =
-      R"(<div class="card wide"><table class="flows"><thead><tr><th scope="col">flow</th>)";
+  std::string html = R"(<div class="card wide"><table class="flows"><thead><tr><th scope="col">)" +
+                     html_phrase(Phrase("flow")) + "</th>";
   for (const auto& column : flow_columns)
-    html += format(R"(<th scope="col" class="num">{}</th>)", column.title);
+    html += format(R"(<th scope="col" class="num">{}</th>)",
+                   html_phrase(Phrase::translatable(column.title)));
   html += "</tr></thead><tbody>\n";
   for (const auto* flow : shown) {
-    html += format(R"(<tr><td>{} → {} <span class="soft">({}s)</span>)", html_escaped(flow->from),
-                   html_escaped(flow->to), html_escaped(flow->unit));
+    html += format(R"(<tr><td>{} → {}{})", html_phrase(flow->from), html_phrase(flow->to),
+                   html_remark(Phrase("({}s)", Phrase::translatable(flow->unit))));
     for (const auto& cause : flow->causes)
-      html += format(R"(<br><span class="soft">{}{}</span>)", html_escaped(cause_text(cause)),
-                     cause.is_upstream ? " (not counted in the headline)" : "");
+      html +=
+          format(R"(<br><span class="soft">{}{}</span>)", html_phrase(cause_text(cause)),
+                 cause.is_upstream ? html_phrase(Phrase(" (not counted in the headline)")) : "");
     html += "</td>";
     for (const auto& column : flow_columns) {
       const auto count = flow->*column.count;
       html += format(R"(<td class="num{}"><small>{}</small>{}</td>)",
-                     count == 0 ? " soft" : column.style, column.title, grouped(count));
+                     count == 0 ? " soft" : column.style,
+                     html_phrase(Phrase::translatable(column.title)), grouped(count));
     }
     html += "</tr>\n";
   }

@@ -118,7 +118,7 @@ class TextWriter {
             ? figures_until_cut()
             : format("{} simulated{}, {}, {} on {}, {}, strategy {}, fingerprint {}",
                      rounded_text(report_.simulated),
-                     report_.wall > Duration::zero() ? " in " + rounded_text(report_.wall)
+                     report_.wall > Duration::zero() ? " in " + rounded_text(report_.wall).text()
                                                      : std::string(),
                      counted(report_.events, "event"), counted(report_.facts_stated, "trace event"),
                      counted(std::ssize(report_.nodes), "node"),
@@ -143,8 +143,8 @@ class TextWriter {
         troubled.push_back(format("{} ({}): {}", link.link, name_of(link.state), link.error));
     }
     list("Links that are not working", troubled, "  - ");
-    list("Not checked", not_checked_of(report_));
-    list("Rejected client requests", report_.refusals);
+    list("Not checked", texts_of(not_checked_of(report_)));
+    list("Rejected client requests", texts_of(report_.refusals));
     list("Seen on the wire", seen_lines(report_.programs), "  - ");
   }
 
@@ -299,7 +299,7 @@ class TextWriter {
     for (const auto& anomaly : report_.anomalies) {
       const auto [at, is_new] = known.emplace(
           format("{} {} {}", anomaly.checker, anomaly.clause,
-                 options_.is_full ? anomaly.message : without_numbers(anomaly.message)),
+                 options_.is_full ? anomaly.message.text() : without_numbers(anomaly.message)),
           distinct.size());
       if (is_new) {
         distinct.push_back({&anomaly});

@@ -7,6 +7,7 @@
 
 #include "harness/scenario/excuse.h"
 #include "reports/flow.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -22,17 +23,16 @@ struct CauseEntry {
 /// The cause of one harm, with the values of this run: "sync_binlog=100".
 struct AllowedBy {
   AllowedBy() = default;
-  AllowedBy(const CauseEntry& cause) : entry(cause.name), text(cause.text) {}
+  AllowedBy(const CauseEntry& cause) : entry(cause.name), text(Phrase::translatable(cause.text)) {}
   AllowedBy(const Excuse& excuse) : AllowedBy(CauseEntry(excuse)) {}
-  AllowedBy(const CauseEntry& cause, std::string exact)
-      : entry(cause.name), text(std::move(exact)) {}
+  AllowedBy(const CauseEntry& cause, Phrase exact) : entry(cause.name), text(std::move(exact)) {}
 
   bool empty() const { return entry.empty(); }
   bool is(const CauseEntry& cause) const { return entry == cause.name; }
   bool operator==(const AllowedBy&) const = default;
 
   std::string_view entry;
-  std::string text;
+  Phrase text;
 };
 
 namespace causes {

@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <tuple>
 
+#include "sim/base/phrase.h"
+
 namespace logquake::scenario {
 
-void LinkHistory::set_error(const std::string& link, const std::string& part, State state,
-                            std::string error, const sim::TraceEvent& event) {
+void LinkHistory::set_error(const Phrase& link, const std::string& part, State state, Phrase error,
+                            const sim::TraceEvent& event) {
   has_had_errors_ = true;
   auto& [parts, errors] = links_[link];
   auto& own = parts[part];
@@ -29,7 +31,7 @@ void LinkHistory::succeed(const std::string& link, const std::string& part) {
   if (own != parts.end() && own->second.state != State::failed) own->second.state = State::working;
 }
 
-report::LinkStatus LinkHistory::status(const std::string& link) const {
+report::LinkStatus LinkHistory::status(const Phrase& link) const {
   report::LinkStatus worst{link};
   const auto found = links_.find(link);
   if (found == links_.end()) return worst;

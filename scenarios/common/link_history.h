@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "reports/link_status.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/trace.h"
 
 namespace logquake::scenario {
@@ -14,7 +15,7 @@ class LinkHistory {
  public:
   using State = report::LinkState;
 
-  void set_error(const std::string& link, const std::string& part, State state, std::string error,
+  void set_error(const Phrase& link, const std::string& part, State state, Phrase error,
                  const sim::TraceEvent& event);
   /// The part runs. One that had failed counts as retrying until it succeeds.
   void start(const std::string& link, const std::string& part);
@@ -25,7 +26,7 @@ class LinkHistory {
   /// Lets callers skip the events of successes, which are frequent.
   bool has_had_errors() const { return has_had_errors_; }
   /// That of its worst part.
-  report::LinkStatus status(const std::string& link) const;
+  report::LinkStatus status(const Phrase& link) const;
   /// The first error of the link in that time, even if it has recovered since; null if it had none.
   const report::LinkStatus* error_during(const std::string& link, Instant from, Instant to) const;
 

@@ -14,6 +14,7 @@
 #include "models/cluster.h"
 #include "models/database/client/database_client.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/network/connection.h"
 #include "sim/node.h"
 
@@ -50,10 +51,10 @@ struct OperatorPlan {
 struct OperatorProgress {
   bool is_ready = false;  // everything was created
   bool has_created_topics = false;
-  std::string refused;        // what the cluster refused for good, in its words
+  Phrase refused;             // what the cluster refused for good, in its words
   std::string refused_topic;  // if that was a topic's creation
-  std::string task;           // what the operator is at until all is ready: "creates topic orders"
-  std::string trouble;        // what was said when that failed last; empty where it has not
+  Phrase task;                // what the operator is at until all is ready: "creates topic orders"
+  Phrase trouble;             // what was said when that failed last; empty where it has not
   bool restarts_now = false;  // set from outside when all has healed
   /// Likewise: the connectors for which rows wait in vain, and that say nothing.
   std::function<std::vector<std::string>()> silent_connectors{};

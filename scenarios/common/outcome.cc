@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/base/phrase.h"
+
 namespace logquake::scenario::ledger {
 
 void count(report::Flow& flow, const Outcome& outcome, std::int64_t count) {
@@ -32,7 +34,7 @@ void count(report::Flow& flow, const Outcome& outcome, std::int64_t count) {
   }
 }
 
-report::FlowCause flow_cause(report::Harm harm, AllowedBy allowed_by, std::string why,
+report::FlowCause flow_cause(report::Harm harm, AllowedBy allowed_by, Phrase why,
                              std::vector<sim::EventId> facts, bool is_upstream) {
   return {harm,
           1,

@@ -7,6 +7,7 @@
 
 #include "reports/flow.h"
 #include "scenarios/common/cause.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 
@@ -15,7 +16,7 @@ enum class Column : std::uint8_t { delivered, duplicated, lost, stale, pending, 
 struct Outcome {
   Column column = Column::delivered;
   AllowedBy allowed_by{};  // empty: the ledger knows of no setting or fault that explains it
-  std::string why{};
+  Phrase why{};
   sim::EventId fact{};
   bool is_upstream = false;           // see report::FlowCause
   const std::string* link = nullptr;  // likewise
@@ -25,14 +26,14 @@ struct Outcome {
   Outcome upstream() const { return {column, allowed_by, why, fact, true, link}; }
 };
 
-inline Outcome pending(std::string why, const std::string* link = nullptr) {
+inline Outcome pending(Phrase why, const std::string* link = nullptr) {
   return {Column::pending, causes::run_ended, std::move(why), {}, false, link};
 }
 
 /// Counts `count` items in the outcome's column, and under its cause.
 void count(report::Flow& flow, const Outcome& outcome, std::int64_t count = 1);
 /// Of one item.
-report::FlowCause flow_cause(report::Harm harm, AllowedBy allowed_by, std::string why,
+report::FlowCause flow_cause(report::Harm harm, AllowedBy allowed_by, Phrase why,
                              std::vector<sim::EventId> facts, bool is_upstream = false);
 /// For a harm that has no column of its own. Equal causes are added up.
 void add_cause(report::Flow& flow, report::FlowCause cause);

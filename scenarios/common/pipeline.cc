@@ -4,11 +4,14 @@
 #include <array>
 #include <utility>
 
+#include "sim/base/phrase.h"
+
 namespace logquake::scenario {
 
-std::string StoreId::title() const {
-  constexpr std::array kinds{"topic ", "table ", "database ", "queue ", "exchange ", "store "};
-  return kinds.at(static_cast<std::size_t>(kind)) + name;
+Phrase StoreId::title() const {
+  constexpr std::array titles{"topic {}", "table {}",    "database {}",
+                              "queue {}", "exchange {}", "store {}"};
+  return Phrase::filled(titles.at(static_cast<std::size_t>(kind)), {name});
 }
 
 void Pipeline::add(Link link) {

@@ -11,6 +11,7 @@
 
 #include "scenarios/common/cause.h"
 #include "scenarios/common/typed_setting.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -52,7 +53,7 @@ struct StoreId {
   Kind kind = Kind::topic;
   std::string name;
 
-  std::string title() const;  // "topic orders", as in the ledger's flows
+  Phrase title() const;  // "topic orders", as in the ledger's flows
   auto operator<=>(const StoreId&) const = default;
 };
 inline StoreId topic_id(std::string name) { return {StoreId::Kind::topic, std::move(name)}; }
@@ -82,7 +83,7 @@ struct Consumption {
 struct Link {
   enum class Kind : std::uint8_t { producer, consumer, connector, application, program };
   Kind kind = Kind::application;
-  std::string title;   // "group billing"
+  Phrase title;        // "group billing"
   std::string host{};  // "connect"
   std::vector<LinkEnd> reads{};
   std::vector<LinkEnd> writes{};

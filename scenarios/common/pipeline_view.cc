@@ -9,6 +9,7 @@
 #include "scenarios/common/section.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -67,7 +68,7 @@ report::PipelineView view_of(const Pipeline& pipeline, const Value& document) {
   SettingOrigins origins(document);
   std::map<std::string, std::size_t> numbers;
   // Workloads with the same title, such as two of one group, are one part.
-  const auto add_part = [&](const std::string& name, bool is_store, const auto& described) {
+  const auto add_part = [&](const Phrase& name, bool is_store, const auto& described) {
     const auto [number, is_new] = numbers.try_emplace(name, view.parts.size());
     if (is_new) view.parts.push_back({name, is_store, described.host});
     auto& settings = view.parts[number->second].settings;

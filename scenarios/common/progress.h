@@ -8,6 +8,7 @@
 #include <string>
 
 #include "reports/timing.h"
+#include "sim/base/phrase.h"
 #include "sim/node.h"
 
 namespace logquake::scenario {
@@ -18,7 +19,7 @@ class ClientInbox;
 struct LoadPart {
   std::int64_t done = 0;
   std::int64_t failed = 0;
-  std::string trouble;  // what was said against it when it failed last
+  Phrase trouble;  // what was said against it when it failed last
 };
 
 struct Progress {
@@ -27,7 +28,7 @@ struct Progress {
   bool is_stopped = false;                  // set from outside: begin nothing more
   bool is_finished = false;                 // nothing more will come
   bool is_processing = false;               // of a consumer: at work on what a poll has returned
-  std::string trouble{};                    // what was said against what failed last
+  Phrase trouble{};                         // what was said against what failed last
   std::map<std::string, LoadPart> parts{};  // by what they are: the texts of statements
   report::TimingMeter writes{};             // of clients whose attempts leave no trace event
 

@@ -12,6 +12,7 @@
 #include "sim/base/ascii.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
 
@@ -48,20 +49,21 @@ config::Settings settings_in(const PlacedText& text, const Section& section) {
   return settings;
 }
 
-std::string owner_of(const Section& section, std::string_view name) {
-  if (section.text_key == "zoo_cfg") return "ZooKeeper servers";
-  if (name == "cluster") return "all brokers";
-  if (name == "connect") return "Connect workers";
-  if (name == "connector") return "connector " + section.settings.value("name");
+Phrase owner_of(const Section& section, std::string_view name) {
+  if (section.text_key == "zoo_cfg") return Phrase("ZooKeeper servers");
+  if (name == "cluster") return Phrase("all brokers");
+  if (name == "connect") return Phrase("Connect workers");
+  if (name == "connector") return Phrase("connector {}", section.settings.value("name"));
   if (section.text_key == "my_cnf" || section.text_key == "postgresql_conf")
-    return "server " + section.key("server", name == "database" ? "database-1" : section.path);
+    return Phrase("server {}",
+                  section.key("server", name == "database" ? "database-1" : section.path));
   if (const auto* topics = section.table->find("topics");
       name == "listener" && section.key("group").empty() && topics != nullptr &&
       !topics->elements().empty())
-    return "listener of " + topics->elements().front().text();
-  if (section.key("type") == "produce") return "producer of " + section.key("topic");
+    return Phrase("listener of {}", topics->elements().front().text());
+  if (section.key("type") == "produce") return Phrase("producer of {}", section.key("topic"));
   if (const auto group = section.key("group", section.settings.value("group.id")); !group.empty())
-    return "group " + group;
+    return Phrase("group {}", group);
   return section.key("name").empty() ? section.path : format("{} {}", name, section.key("name"));
 }
 
@@ -125,7 +127,7 @@ bool Section::can_set(const std::string& name) const {
 
 void Section::set(Remedy& remedy, const std::string& name, const std::string& wanted) const {
   if (!can_set(name)) {
-    remedy.note = format(
+    remedy.note = Phrase(
         "{} has no setting like {}={}, so that needs a change of your code or another library.",
         key("library"), name, wanted);
     return;

@@ -11,6 +11,7 @@
 #include "harness/scenario/remedy.h"
 #include "importers/settings.h"
 #include "scenarios/common/pipeline.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::remedies {
 
@@ -18,7 +19,7 @@ struct Section {
   const Value* table = nullptr;
   std::string path;      // "topic.0"
   std::string text_key;  // "properties", "json", "my_cnf" or "postgresql_conf"
-  std::string owner;     // "topic orders"
+  Phrase owner;          // "topic orders"
   config::Settings settings{};
 
   /// A key of the table itself, as text.

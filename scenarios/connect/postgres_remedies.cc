@@ -9,6 +9,7 @@
 #include "scenarios/database/excuses.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario::remedies {
@@ -40,21 +41,23 @@ class WalRemedies {
     if (is({excuses::skipped_truncate, causes::ignored_truncate})) pass_truncates();
     if (is({excuses::commit_offset})) avoid_commit_offsets();
     if (is({excuses::dropped_slot}))
-      replace(next("The slot then keeps WAL while the connector is stopped."), "slot.drop.on.stop",
-              "false");
+      replace(next(Phrase("The slot then keeps WAL while the connector is stopped.")),
+              "slot.drop.on.stop", "false");
     if (is({excuses::invalidated_slot, excuses::pg_slot_fills_disk})) advance_idle_slots();
     if (is({excuses::pg_no_replica_identity}))
-      set(next("Drop the existing FOR ALL TABLES publication first. A captured table still needs a "
-               "key."),
+      set(next(Phrase(
+              "Drop the existing FOR ALL TABLES publication first. A captured table still needs a "
+              "key.")),
           "publication.autocreate.mode", "filtered");
     if (is({causes::start_without_server}))
-      upgrade(next("This stands for an upgrade: Debezium retries its start from version 3.3."));
+      upgrade(
+          next(Phrase("This stands for an upgrade: Debezium retries its start from version 3.3.")));
     if (is({excuses::dropped_slot, excuses::slot_not_on_standby})) snapshot_again();
     for (const auto& server : sections(document_, "database")) {
       if (is({excuses::lost_wal}) && server.has("fsync"))
-        server.set(next("Commits take longer."), "fsync", "on");
+        server.set(next(Phrase("Commits take longer.")), "fsync", "on");
       if (is({excuses::invalidated_slot}) && server.has("max_slot_wal_keep_size")) {
-        server.set(next("A slot that is not read can then fill the disk."),
+        server.set(next(Phrase("A slot that is not read can then fill the disk.")),
                    "max_slot_wal_keep_size", "-1");
         remedies_.back().is_last_resort = true;
       }
@@ -64,7 +67,7 @@ class WalRemedies {
 
  private:
   bool is(std::initializer_list<CauseEntry> entries) const { return has_cause(symptom_, entries); }
-  Remedy& next(const char* note) { return remedies_.emplace_back(Remedy{{}, note}); }
+  Remedy& next(const Phrase& note) { return remedies_.emplace_back(Remedy{{}, note}); }
 
   void set(Remedy& remedy, const std::string& name, const std::string& wanted) const {
     for (const auto& source : sources_) source.set(remedy, name, wanted);
@@ -83,9 +86,9 @@ class WalRemedies {
   }
 
   void use_failover_slots() {
-    auto& remedy = next(
+    auto& remedy = next(Phrase(
         "This needs PostgreSQL 17, Debezium 3.0.5 and a new slot. While a standby is down, no "
-        "change reaches Kafka.");
+        "change reaches Kafka."));
     std::map<std::string, std::vector<std::string>> slots;  // by primary
     const auto servers = sections(document_, "database");
     const auto is_older = [](const Section& server) { return server.key("version", "17") < "17"; };
@@ -111,9 +114,9 @@ class WalRemedies {
   }
 
   void separate_connectors() {
-    auto& remedy = next(
+    auto& remedy = next(Phrase(
         "Each slot keeps its own WAL, and a publication must be older than its slot. Changes that "
-        "were already missed need a new snapshot.");
+        "were already missed need a new snapshot."));
     for (const auto& source : sources_) {
       const auto own = as_slot_name(source.value("name", source.key("name", source.path)));
       const auto is_shared = [&](const char* name, const char* usual) {
@@ -135,9 +138,9 @@ class WalRemedies {
   }
 
   void log_whole_rows() {
-    auto& remedy = next(
+    auto& remedy = next(Phrase(
         "This is ALTER TABLE ... REPLICA IDENTITY FULL: every update and delete then writes the "
-        "whole old row to the WAL.");
+        "whole old row to the WAL."));
     const std::string name = "replica.identity.autoset.values";
     const auto tables = scoped_names(symptom_, "table");
 
@@ -152,9 +155,9 @@ class WalRemedies {
   }
 
   void pass_truncates() {
-    auto& remedy = next(
+    auto& remedy = next(Phrase(
         "Every consumer must handle the truncate event. It has no key, so it is ordered only in a "
-        "topic with one partition.");
+        "topic with one partition."));
     set(remedy, "skipped.operations", "none");
     for (const auto& sink : others_) {
       if (sink.value("connector.class").starts_with("io.debezium.connector.jdbc"))
@@ -163,16 +166,16 @@ class WalRemedies {
   }
 
   void avoid_commit_offsets() {
-    auto& remedy = next(
+    auto& remedy = next(Phrase(
         "Without heartbeats the slot keeps all WAL while the captured tables are quiet, which can "
-        "fill the disk.");
+        "fill the disk."));
     replace(remedy, "heartbeat.interval.ms", "0");
     replace(remedy, "provide.transaction.metadata", "false");
   }
 
   void advance_idle_slots() {
-    auto& remedy =
-        next("With heartbeats, a restart can lose changes of an open transaction (PG-DBZ-12).");
+    auto& remedy = next(
+        Phrase("With heartbeats, a restart can lose changes of an open transaction (PG-DBZ-12)."));
     remedy.limit = "The slot still keeps all WAL while the connector is down.";
     for (const auto& source : sources_) {
       if (source.number("heartbeat.interval.ms", 0) == 0)
@@ -183,9 +186,9 @@ class WalRemedies {
   }
 
   void snapshot_again() {
-    auto& remedy = next(
+    auto& remedy = next(Phrase(
         "A new snapshot sends every row again, but not the deletes and intermediate versions of "
-        "the gap.");
+        "the gap."));
     set(remedy, "snapshot.mode", "when_needed");
   }
 

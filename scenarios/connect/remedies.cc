@@ -14,7 +14,7 @@
 #include "scenarios/database/plan/database_trial.h"
 #include "scenarios/kafka/excuses.h"
 #include "sim/base/contains.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/setting_values.h"
 
 namespace logquake::scenario::remedies {
@@ -84,10 +84,10 @@ class ConnectRemedies {
       }
       if (is({excuses::between_snapshots, causes::repeated_snapshot, excuses::invisible_commit}))
         shorten(worker, "offset.flush.interval.ms", 1000,
-                "This narrows the window, but does not close it.");
+                Phrase("This narrows the window, but does not close it."));
       if (is({excuses::long_timeout}) && worker.key("workers", "1") != "1")
         shorten(worker, "scheduled.rebalance.max.delay.ms", 10000,
-                "Tasks then also move during a worker's restart.");
+                Phrase("Tasks then also move during a worker's restart."));
     }
     for (const auto& server : sections(document_, "database")) {
       if (is({excuses::lost_position}) &&
@@ -99,10 +99,10 @@ class ConnectRemedies {
 
  private:
   bool is(std::initializer_list<CauseEntry> entries) const { return has_cause(symptom_, entries); }
-  Remedy& next(const char* note = "") { return remedies_.emplace_back(Remedy{{}, note}); }
+  Remedy& next(const Phrase& note = "") { return remedies_.emplace_back(Remedy{{}, note}); }
 
   void shorten(const Section& section, const std::string& name, std::int64_t wanted,
-               const char* note) {
+               const Phrase& note) {
     if (section.number(name, wanted + 1) <= wanted) return;
     section.set(next(note), name, std::to_string(wanted));
     remedies_.back().is_last_resort = true;
@@ -151,14 +151,14 @@ class ConnectRemedies {
     if (is({excuses::unseen_update, excuses::late_id}) && source.value("mode") == "incrementing") {
       const auto column = common_column(source, &DatabaseTrial::update_time_column);
       if (column.empty()) return;
-      auto& remedy = next("Index that column. Polling still cannot see deletes.");
+      auto& remedy = next(Phrase("Index that column. Polling still cannot see deletes."));
       source.set(remedy, "mode", "timestamp+incrementing");
       source.set(remedy, "timestamp.column.name", column);
     }
     if (is({excuses::late_timestamp, causes::timestamp_mode}) &&
         source.value("mode").starts_with("timestamp") &&
         source.number("timestamp.delay.interval.ms", 0) < 10000)
-      source.set(next("The delay must be longer than your longest transaction."),
+      source.set(next(Phrase("The delay must be longer than your longest transaction.")),
                  "timestamp.delay.interval.ms", "10000");
     const auto history = source.settings.value("schema.history.internal.kafka.topic");
     if (!history.empty() && (is({excuses::lost_schema_history}) ||
@@ -169,7 +169,7 @@ class ConnectRemedies {
   void fix_generic_sink(const Section& sink) {
     const auto delivery = connect::delivery_of(connector_of(sink).config);
     using Identity = connect::SinkDelivery::Identity;
-    auto& remedy = next("The sink is approximated: confirm this in its documentation.");
+    auto& remedy = next(Phrase("The sink is approximated: confirm this in its documentation."));
     if (symptom_.kind == report::HarmKind::duplicates &&
         symptom_.stage == report::PipelineStage::sink && delivery.identity == Identity::none) {
       if (delivery.deduplicating.contains("rotate.schedule.interval.ms"))
@@ -193,7 +193,7 @@ class ConnectRemedies {
                               excuses::unordered_versions}));
     const bool has_wrong_key = is({causes::sink_key});
     if (repeats || has_wrong_key || is({excuses::update_only})) {
-      auto& remedy = next("A target table that already exists needs that primary key too.");
+      auto& remedy = next(Phrase("A target table that already exists needs that primary key too."));
       sink.set(remedy, "insert.mode", "upsert");
       if (has_wrong_key || !sink.value(key + "mode").starts_with("record_")) {
         const auto column = common_column(sink, &DatabaseTrial::key_column);
@@ -211,7 +211,7 @@ class ConnectRemedies {
     }
     if (is({excuses::tolerated_error, excuses::tolerated_send}) &&
         sink.value("errors.tolerance") == "all" && !sink.has("errors.deadletterqueue.topic.name"))
-      sink.set(next("The records are kept there, but still do not reach the table."),
+      sink.set(next(Phrase("The records are kept there, but still do not reach the table.")),
                "errors.deadletterqueue.topic.name", "dead-letters");
   }
 

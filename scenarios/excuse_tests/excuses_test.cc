@@ -154,7 +154,11 @@ class SecondOpinion {
   }
 
   Texts objections(const report::RunReport& report) {
-    end({Instant(report.simulated), report.pending.empty(), report.pending, {}, report.pending});
+    end({Instant(report.simulated),
+         report.pending.empty(),
+         report.pending,
+         {},
+         texts_of(report.pending)});
     Texts texts;
     for (const auto& [checker, findings] : judges_) {
       if (near_miss_.is_unknown) {
@@ -235,7 +239,7 @@ TEST_P(Excuses, CoverARunAndNotItsNearMiss) {
   if (near_miss.runs_again) {
     if (!near_miss.scenario.empty()) request.seed = 1;
     const auto again = run(other, request).report;
-    if (near_miss.is_unknown) objections = again.doubts;
+    if (near_miss.is_unknown) objections = texts_of(again.doubts);
     for (const auto& each : again.violations)
       objections.push_back(each.checker + ": " + each.message);
   } else {

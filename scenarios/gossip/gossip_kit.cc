@@ -13,6 +13,7 @@
 #include "scenarios/gossip/excuses.h"
 #include "scenarios/gossip/rumours_reach_all.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/simulation.h"
 
 namespace logquake::scenario {
@@ -90,18 +91,18 @@ class GossipWorld : public World {
         continue;
       }
       hopeless.push_back(dead_end({line_of(node, rumours), "G-INV-1"}, excuses::lost_rumour,
-                                  lost.empty() ? "only nodes that never come back know them"
-                                               : "damaged disks held the only copies"));
+                                  lost.empty() ? Phrase("only nodes that never come back know them")
+                                               : Phrase("damaged disks held the only copies")));
     }
     return hopeless;
   }
 
   bool has_load() const override { return !plan_.tellers.empty(); }
-  std::vector<std::string> idle() const override {
-    std::vector<std::string> lines;
+  std::vector<Phrase> idle() const override {
+    std::vector<Phrase> lines;
     for (std::size_t at = 0; at < progress_.size(); ++at) {
       if (progress_[at]->acknowledged > 0) continue;
-      lines.push_back(format("none of {} rumours of teller-{} was acknowledged",
+      lines.push_back(Phrase("none of {} rumours of teller-{} was acknowledged",
                              plan_.tellers[at].count, at + 1));
     }
     return lines;
@@ -113,8 +114,8 @@ class GossipWorld : public World {
   }
 
  private:
-  static std::string line_of(const std::string& node, const std::set<gossip::RumourId>& rumours) {
-    return format("{} is missing {} rumours, including {}", node, rumours.size(), *rumours.begin());
+  static Phrase line_of(const std::string& node, const std::set<gossip::RumourId>& rumours) {
+    return Phrase("{} is missing {} rumours, including {}", node, rumours.size(), *rumours.begin());
   }
 
   sim::Simulation& simulation_;

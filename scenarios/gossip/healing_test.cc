@@ -55,7 +55,7 @@ report::RunReport report_of(const std::string& more, std::uint64_t seed) {
 std::vector<std::string> farewells(const report::RunReport& report) {
   std::vector<std::string> told;
   for (const auto& fault : report.faults)
-    if (fault.when.starts_with("permanently")) told.push_back(fault.sentence);
+    if (fault.when.text().starts_with("permanently")) told.push_back(fault.sentence);
   return told;
 }
 

@@ -6,7 +6,7 @@
 #include "harness/scenario/grants.h"
 #include "models/gossip/facts.h"
 #include "scenarios/gossip/excuses.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -24,18 +24,18 @@ class RumoursReachAll : public Checker {
     const auto& nodes = knowledge_.nodes();
     if (std::all_of(nodes.begin(), nodes.end(),
                     [&](const auto& node) { return ending.gone.contains(node); }))
-      return findings.unknown("no node came back, so no rumour could be checked");
+      return findings.unknown(Phrase("no node came back, so no rumour could be checked"));
     for (const auto& [node, rumours] : knowledge_.missing()) {
       if (ending.gone.contains(node)) continue;
       const auto rumour = *rumours.begin();
       findings.violation(
           "G-INV-1",
-          format("{} of {} acknowledged rumours never reached {}; the first is rumour {}",
+          Phrase("{} of {} acknowledged rumours never reached {}; the first is rumour {}",
                  rumours.size(), knowledge_.acknowledged(), node, rumour),
           {knowledge_.acknowledged_by(rumour)});
     }
     findings.promise(
-        "G-INV-1", format("{} acknowledged rumours reached all nodes", knowledge_.acknowledged()));
+        "G-INV-1", Phrase("{} acknowledged rumours reached all nodes", knowledge_.acknowledged()));
   }
 
  private:
@@ -62,7 +62,7 @@ class AcknowledgedRumoursSurvive : public Checker {
       if (lost > 0) {
         findings.breach({"G-INV-2",
                          Harm::loss,
-                         "a node lost acknowledged rumours because its disk was damaged",
+                         Phrase("a node lost acknowledged rumours because its disk was damaged"),
                          {},
                          static_cast<std::int64_t>(lost),
                          {event.id}},
@@ -73,7 +73,7 @@ class AcknowledgedRumoursSurvive : public Checker {
       if (known.contains(rumour)) continue;
       findings.violation(
           "G-INV-2",
-          format("{} acknowledged rumour {} and no longer knows it after its restart",
+          Phrase("{} acknowledged rumour {} and no longer knows it after its restart",
                  started->node, rumour),
           {fact, event.id});
       return;
@@ -82,9 +82,9 @@ class AcknowledgedRumoursSurvive : public Checker {
 
   void at_end(const Ending&, Findings& findings) override {
     findings.promise("G-INV-2",
-                     format("{} restarts of nodes that had acknowledged rumours", starts_));
+                     Phrase("{} restarts of nodes that had acknowledged rumours", starts_));
     if (is_asked_for_ && starts_ == 0)
-      findings.unknown("no node that had acknowledged a rumour was restarted");
+      findings.unknown(Phrase("no node that had acknowledged a rumour was restarted"));
   }
 
  private:

@@ -7,6 +7,7 @@
 #include "scenarios/common/section.h"
 #include "scenarios/kafka/excuses.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/setting_values.h"
 
 namespace logquake::scenario::remedies {
@@ -80,8 +81,8 @@ class KafkaRemedies {
     if (is({excuses::hanging_transaction}))
       set_for_brokers(next(), "transaction.partition.verification.enable", "true");
     if (is({excuses::late_transaction_request})) {
-      auto& remedy =
-          next("Brokers and producers need Kafka 4, and the feature transaction.version=2.");
+      auto& remedy = next(
+          Phrase("Brokers and producers need Kafka 4, and the feature transaction.version=2."));
       if (!cluster_.key("version").starts_with('4')) cluster_.set_key(remedy, "version", "\"4.3\"");
       if (cluster_.key("quorum") == "zookeeper") cluster_.set_key(remedy, "quorum", "\"kraft\"");
       cluster_.set_key(remedy, "transaction_version", "2");
@@ -91,7 +92,7 @@ class KafkaRemedies {
       set_for_topics(next(), "delete.retention.ms", "log.cleaner.delete.retention.ms", "86400000",
                      "86400000");
     if (is({causes::old_timestamps}))
-      set_for_topics(next("Or let the producer send timestamps in milliseconds."),
+      set_for_topics(next(Phrase("Or let the producer send timestamps in milliseconds.")),
                      "message.timestamp.type", "log.message.timestamp.type", "LogAppendTime",
                      "CreateTime");
     if (is({causes::too_few_in_sync})) add_spare_replica();
@@ -104,8 +105,8 @@ class KafkaRemedies {
       for (const auto& each : clients("consumer")) {
         if (!each.value("auto.offset.reset").empty() ||
             each.levels[0].section.path.starts_with("service"))
-          each.set(next("A new group then reads all that the topic retains."), "auto.offset.reset",
-                   "earliest");
+          each.set(next(Phrase("A new group then reads all that the topic retains.")),
+                   "auto.offset.reset", "earliest");
       }
     }
     if (is({causes::early_commit, causes::auto_commit})) commit_after_processing();
@@ -121,8 +122,8 @@ class KafkaRemedies {
 
  private:
   bool is(std::initializer_list<CauseEntry> entries) const { return has_cause(symptom_, entries); }
-  Remedy& next(const char* note = "") { return remedies_.emplace_back(Remedy{{}, note}); }
-  Remedy& next_with_code_change(const char* note) {
+  Remedy& next(const Phrase& note = "") { return remedies_.emplace_back(Remedy{{}, note}); }
+  Remedy& next_with_code_change(const Phrase& note) {
     return remedies_.emplace_back(Remedy{.changes = {}, .note = note, .needs_code_change = true});
   }
 
@@ -176,9 +177,9 @@ class KafkaRemedies {
   void process_exactly_once() {
     for (const auto& streams : sections(document_, "streams")) {
       if (!concerns(symptom_, "group", streams.key("name"))) continue;
-      auto& remedy = next(
+      auto& remedy = next(Phrase(
           "Consumers of its output need isolation.level=read_committed. Calls to other systems can "
-          "still repeat.");
+          "still repeat."));
       streams.set(remedy, "processing.guarantee", "exactly_once_v2");
       if (remedy.changes.empty()) continue;
       // It must be well below transaction.timeout.ms, which is then 10 s.
@@ -196,9 +197,9 @@ class KafkaRemedies {
     for (const auto& consumer : clients("consumer")) {
       const auto& own = consumer.levels.back().section;
       if (own.key("in_background") == "true") {
-        auto& remedy = next_with_code_change(
+        auto& remedy = next_with_code_change(Phrase(
             "This needs a change of your code: finish processing a poll's records, then call "
-            "commitSync().");
+            "commitSync()."));
         consumer.set(remedy, "enable.auto.commit", "false");
         own.set_key(remedy, "commits_after_each_poll", "true");
         own.set_key(remedy, "in_background", "false");
@@ -207,9 +208,10 @@ class KafkaRemedies {
         consumer.set(
             next_with_code_change(
                 library.name == "kafka-go"
-                    ? "Change your code: replace ReadMessage with FetchMessage, and call "
-                      "CommitMessages after processing."
-                    : "This needs a change of your code: commit each record after processing it."),
+                    ? Phrase("Change your code: replace ReadMessage with FetchMessage, and call "
+                             "CommitMessages after processing.")
+                    : Phrase("This needs a change of your code: commit each record after "
+                             "processing it.")),
             "enable.auto.commit", "false");
       } else if (own.key("type") != "consume" && consumer.value("enable.auto.commit") == "true") {
         consumer.set(next(), "enable.auto.commit", "false");
@@ -260,12 +262,12 @@ class KafkaRemedies {
   void add_brokers(Remedy& remedy) const {
     if (whole_number_value(cluster_.key("brokers", "3")) >= 3) return;
     cluster_.set_key(remedy, "brokers", "3");
-    remedy.note += " Your cluster needs three brokers for this.";
+    remedy.note += Phrase(" Your cluster needs three brokers for this.");
   }
 
   void note_replication(Remedy& remedy, std::size_t earlier_changes) const {
     if (remedy.changes.size() == earlier_changes) return;
-    remedy.note = "Topics that exist keep their replicas: reassign their partitions.";
+    remedy.note = Phrase("Topics that exist keep their replicas: reassign their partitions.");
     remedy.limit = "Replicas do not protect against a power loss of all brokers at once.";
     add_brokers(remedy);
   }
@@ -354,16 +356,16 @@ class KafkaRemedies {
 
   void survive_power_loss() {
     replicate_data(next(), 3);
-    auto& remedy = next(
+    auto& remedy = next(Phrase(
         "An fsync for every write costs much throughput, which is not simulated. Most clusters "
-        "rely on racks with independent power instead.");
+        "rely on racks with independent power instead."));
     remedy.is_last_resort = true;
     set_for_topics(remedy, "flush.messages", "log.flush.interval.messages", "1", "");
   }
 
   // A JoinGroup to a coordinator that has lost power waits for max.poll.interval.ms.
   void rejoin_sooner() {
-    auto& remedy = next("Processing one poll's records must then take less than 30 s.");
+    auto& remedy = next(Phrase("Processing one poll's records must then take less than 30 s."));
     remedy.is_last_resort = true;
     for (const auto& consumer : clients("consumer")) {
       if (whole_number_value(consumer.value("max.poll.interval.ms")).value_or(300000) > 30000)
@@ -372,7 +374,7 @@ class KafkaRemedies {
   }
 
   void keep_longer() {
-    const auto* note = "The brokers need the disk space for it.";
+    const Phrase note = Phrase("The brokers need the disk space for it.");
     set_for_topics(next(note), "retention.bytes", "log.retention.bytes", "-1", "-1");
     set_for_topics(next(note), "retention.ms", "log.retention.ms", "604800000", "");
   }

@@ -6,6 +6,7 @@
 #include "scenarios/kafka/plan/client_settings.h"
 #include "scenarios/kafka/world/platform.h"
 #include "scenarios/operations/workloads/caller.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace operations {
@@ -24,7 +25,7 @@ class CallsKeepContracts : public SelectiveChecker {
       findings.violation(checked->clause, format("{}: {}", event.node_name, checked->sentence()));
   }
   void at_end(const Ending& /*ending*/, Findings& findings) override {
-    findings.promise("K-API-GV", format("{} results of calls checked", checks_));
+    findings.promise("K-API-GV", Phrase("{} results of calls checked", checks_));
   }
 
  private:
@@ -57,13 +58,13 @@ class CallersWorld : public World {
     for (std::size_t at = 0; at < loads_.size(); ++at) {
       if (!loads_[at]->is_finished)
         waiting.push_back(
-            {format("caller-{} has not finished its last call", at + 1), "", loads_[at]->trouble});
+            {Phrase("caller-{} has not finished its last call", at + 1), "", loads_[at]->trouble});
     }
     return waiting;
   }
-  std::vector<std::string> idle() const override {
+  std::vector<Phrase> idle() const override {
     if (loads_.empty() || sum_done(loads_) > 0) return {};
-    return {"no operation succeeded: " + loads_.front()->trouble};
+    return {Phrase("no operation succeeded: {}", loads_.front()->trouble)};
   }
   std::map<std::string, std::int64_t> counts() const override {
     return {{"operations completed", sum_done(loads_)}};

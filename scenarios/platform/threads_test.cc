@@ -81,7 +81,7 @@ TEST(KafkaThreads, FollowARowThatStandsTwice) {
   for (const auto& stop : stops) machines.insert(stop.fact->node);
   EXPECT_GE(machines.size(), 4U);
   EXPECT_TRUE(std::any_of(stops.begin(), stops.end(), [](const report::Stop& stop) {
-    return stop.wait && stop.wait->why.starts_with("waits for broker-");
+    return stop.wait && stop.wait->why.text().starts_with("waits for broker-");
   })) << way_text(stops, {});
 }
 

@@ -6,6 +6,7 @@
 #include "scenarios/database/excuses.h"
 #include "scenarios/database/plan/postgres_reader.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -49,39 +50,42 @@ std::string any_of_standbys(const Primary& primary, std::size_t count) {
 
 void add_server_remedies(const Primary& primary, const Symptom& symptom, std::vector<Remedy>& all) {
   const auto& conf = primary.conf;
-  const auto set = [&](const char* name, const std::string& value, const char* price) {
+  const auto set = [&](const char* name, const std::string& value, const Phrase& price) {
     conf.set(all.emplace_back(), name, value);
     all.back().note = price;
   };
   if (has_cause(symptom, {excuses::pg_asynchronous_commit}) && conf.has("synchronous_commit"))
-    set("synchronous_commit", "on", "Each commit then waits for a flush of the WAL.");
+    set("synchronous_commit", "on", Phrase("Each commit then waits for a flush of the WAL."));
   if (has_cause(symptom, {excuses::pg_fsync_off}) && conf.has("fsync"))
-    set("fsync", "on", "Each flush of the WAL then waits for the disk.");
+    set("fsync", "on", Phrase("Each flush of the WAL then waits for the disk."));
   // One is enough if the failover picks the standby with the most WAL.
   for (const auto count : std::set<std::size_t>{1, primary.standbys.size()}) {
     if (!has_cause(symptom, {excuses::pg_lagging_standby}) || primary.standbys.empty()) break;
     set("synchronous_standby_names", any_of_standbys(primary, count),
-        "Commits then wait, without a timeout, while too few standbys are up (N-PG20).");
+        Phrase("Commits then wait, without a timeout, while too few standbys are up (N-PG20)."));
     if (conf.has("synchronous_commit") && conf.value("synchronous_commit") != "remote_apply")
       conf.set(all.back(), "synchronous_commit", "on");
   }
   if (has_cause(symptom, {excuses::pg_synchronous_wait}) && conf.has("synchronous_standby_names"))
     set("synchronous_standby_names", any_of_standbys(primary, 1),
-        "A failover must then promote the standby that has the most WAL, or it loses commits "
-        "(N-PG3).");
+        Phrase(
+            "A failover must then promote the standby that has the most WAL, or it loses commits "
+            "(N-PG3)."));
   const auto share = [&primary](int part) {
     return format("{}MB", std::max<std::int64_t>(primary.disk_size / part >> 20, 1));
   };
   if (has_cause(symptom, {excuses::pg_small_disk}) && primary.disk_size > 0)
-    set("max_wal_size", share(4), "Checkpoints are then more frequent.");
+    set("max_wal_size", share(4), Phrase("Checkpoints are then more frequent."));
   if (has_cause(symptom, {excuses::pg_slot_fills_disk}) && primary.disk_size > 0) {
     set("max_slot_wal_keep_size", share(3),
-        "A slot that falls further behind is then invalidated, and its reader needs a new snapshot "
-        "(N-PG8).");
+        Phrase("A slot that falls further behind is then invalidated, and its reader needs a new "
+               "snapshot "
+               "(N-PG8)."));
     all.back().is_last_resort = true;
   }
   if (has_cause(symptom, {excuses::pg_removed_wal})) {
-    all.emplace_back().note = "A standby that stays away then fills the primary's disk (N-PG7).";
+    all.emplace_back().note =
+        Phrase("A standby that stays away then fills the primary's disk (N-PG7).");
     int number = 0;
     for (const auto& [name, standby] : primary.standbys) {
       if (!standby.has("primary_slot_name"))

@@ -13,6 +13,7 @@
 #include "scenarios/postgres/support.h"
 #include "scenarios/postgres/workloads/slot_reader.h"
 #include "scenarios/postgres/world/postgres_world.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -45,11 +46,11 @@ class SlotReaders : public World {
   }
   bool load_done() const override { return true; }
   std::vector<Pending> pending() const override { return {}; }
-  std::vector<std::string> idle() const override {
-    std::vector<std::string> lines;
+  std::vector<Phrase> idle() const override {
+    std::vector<Phrase> lines;
     for (const auto& load : loads_) {
       if (load->done_so_far == 0 && !load->is_processing)
-        lines.push_back(format("a slot-reader got no transaction{}{}",
+        lines.push_back(Phrase("a slot-reader got no transaction{}{}",
                                load->trouble.empty() ? "" : ": ", load->trouble));
     }
     return lines;

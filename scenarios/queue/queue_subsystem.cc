@@ -17,6 +17,7 @@
 #include "scenarios/queue/plan/queue_settings.h"
 #include "scenarios/queue/world/queue_world.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
@@ -131,17 +132,17 @@ class QueuePart : public Part {
                                           : StoreId{Kind::exchange, exchange};
       pipeline.add(
           {.kind = Link::Kind::producer,
-           .title = "publishers to " + store.name,
+           .title = Phrase("publishers to {}", store.name),
            .writes = {{store, exchange.empty() ? "the default exchange" : store.title(), "queues"}},
            .components = components(load.client.table, load)});
     }
     for (const auto& binding : definitions.bindings)
-      pipeline.add({.title = "bindings of " + binding.exchange,
+      pipeline.add({.title = Phrase("bindings of {}", binding.exchange),
                     .reads = {{{Kind::exchange, binding.exchange}}},
                     .writes = {{{Kind::queue, binding.queue}}}});
     for (const auto& load : plan_.receivers)
       pipeline.add({.kind = Link::Kind::consumer,
-                    .title = "consumer of " + load.queue,
+                    .title = Phrase("consumer of {}", load.queue),
                     .reads = {{{Kind::queue, load.queue}, "queue " + load.queue, "its consumers"}},
                     .components = components(load.client.table, load)});
   }

@@ -9,6 +9,7 @@
 
 #include "scenarios/database/views/observed_database.h"
 #include "scenarios/real_database/local_session.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::real_database {
 
@@ -32,7 +33,7 @@ struct Reading {
   std::string version;
   CommitSettings settings;
   std::vector<TablesSnapshot> snapshots;  // none if no transaction has ended since the last reading
-  std::string damage;                     // a table that cannot be read, with the server's error
+  Phrase damage;                          // a table that cannot be read, with the server's error
 };
 
 /// It never waits for a lock, because the holder may wait for a response that this reading delays.

@@ -7,6 +7,7 @@
 #include "scenarios/common/nodes.h"
 #include "scenarios/database/excuses.h"
 #include "scenarios/user_programs/facts.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::real_database {
@@ -52,11 +53,12 @@ Grant DatabaseMachine::why_commits_may_be_lost() const {
   const auto& settings = since_recovery.settings;
   const bool was_dark = since_recovery.has_lost_power;
   const auto grant = [&](const Excuse& excuse, const AllowedBy& cause) {
-    return Grant{&excuse,
-                 server.node + (was_dark ? " lost power" : " restarted"),
-                 {},
-                 cause.text,
-                 cause.entry};
+    return Grant{
+        &excuse,
+        was_dark ? Phrase("{} lost power", server.node) : Phrase("{} restarted", server.node),
+        {},
+        cause.text,
+        cause.entry};
   };
   if (since_recovery.has_lost_disk) return grant(excuses::damaged_database_disk, causes::lost_disk);
   if (was_dark && !settings.fsync) return grant(excuses::pg_fsync_off, excuses::pg_fsync_off);

@@ -10,6 +10,7 @@
 #include "scenarios/real_database/commit_history.h"
 #include "scenarios/user_programs/world/program_context.h"
 #include "scenarios/user_programs/world/program_disk.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::real_database {
 
@@ -44,7 +45,7 @@ struct DatabaseMachine {
   std::map<std::string, Instant> power_losses;  // the last one of each machine
   std::optional<Instant> healed_at;
   std::optional<Instant> reading_since;
-  std::string trouble;      // why the last reading has failed or is incomplete
+  Phrase trouble;           // why the last reading has failed or is incomplete
   std::string first_error;  // that the present process has printed
   int failed_starts = 0;    // since the faults have healed
 };

@@ -7,6 +7,7 @@
 #include "scenarios/real_database/server_launch.h"
 #include "scenarios/real_database/server_process.h"
 #include "scenarios/user_programs/facts.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 #include "sim/injector.h"
 #include "sim/simulation.h"
@@ -84,7 +85,7 @@ class DatabasesWorld final : public World {
       const auto now = simulation_.now();
       const bool hangs = now > machine->reading_since.value_or(now) + 1s;
       if (!machine->history.observed()->is_up || hangs || !machine->trouble.empty())
-        all.push_back({format("the real server {} does not answer queries", machine->server.node),
+        all.push_back({Phrase("the real server {} does not answer queries", machine->server.node),
                        "", machine->trouble, "real-database", machine->server.node});
     }
     return all;
@@ -132,16 +133,16 @@ class RecoveryChecker final : public Checker {
                        .unit = "row"},
                       damaged->grant);
     } else if (const auto* broken = event.as<StaysBroken>()) {
-      findings.violation("", format("the real server {} {}", event.node_name, broken->sentence()));
+      findings.violation("", Phrase("the real server {} {}", event.node_name, broken->sentence()));
     } else if (event.as<ProgramFailed>() != nullptr &&
                server_named(cluster_, event.node_name) != nullptr) {
       // This only ends the run. The machine has reported an obstacle, which makes it `unknown`.
-      findings.violation("", "the real server cannot run");
+      findings.violation("", Phrase("the real server cannot run"));
     }
   }
 
   void at_end(const Ending& /*ending*/, Findings& findings) override {
-    findings.promise("", format("the real {}: tables compared with the commits after {}",
+    findings.promise("", Phrase("the real {}: tables compared with the commits after {}",
                                 joined({versions_.begin(), versions_.end()}, " and "),
                                 report::counted(restarts_, "restart")));
   }

@@ -2,6 +2,7 @@
 
 #include "scenarios/real_database/contents_reader.h"
 #include "scenarios/real_database/server_launch.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario::real_database {
@@ -99,7 +100,7 @@ class MariadbReader final : public ContentsReader {
               "AND CONCAT(update_rule, delete_rule) RLIKE 'CASCADE|SET'", "constraint_schema")) {
       if (definitions_.contains(row[0]))
         definitions_[row[0]].why_log_differs =
-            "the binary log lacks the changes that its foreign keys make";
+            Phrase("the binary log lacks the changes that its foreign keys make");
     }
   }
 
@@ -119,7 +120,7 @@ class MariadbReader final : public ContentsReader {
                                  Code::table_definition_changed, Code::table_missing,
                                  Code::unknown_column};
     if (!rows && !contains(passing, rows.error().code))
-      reading.damage = format("table {} cannot be read: {}", name, rows.error().message);
+      reading.damage = Phrase("table {} cannot be read: {}", name, rows.error().message);
   }
 
   LocalSession session_;

@@ -3,6 +3,7 @@
 
 #include "scenarios/real_database/contents_reader.h"
 #include "scenarios/real_database/server_launch.h"
+#include "sim/base/phrase.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
 
@@ -128,7 +129,8 @@ class PostgresReader final : public ContentsReader {
       listed.table.schema.name = name;
       listed.table.is_volatile = row[persistence] == "u";
       if (row[has_children] == "t")
-        listed.table.why_log_differs = "the WAL has the changes under the names of its partitions";
+        listed.table.why_log_differs =
+            Phrase("the WAL has the changes under the names of its partitions");
       if (const auto position = parse_number<int>(row[key]))
         listed.key[*position] = listed.columns.size();
       listed.columns.push_back(sql_quoted(row[column], '"'));
@@ -165,7 +167,7 @@ class PostgresReader final : public ContentsReader {
       snapshot.unread.insert(name);
       // Not a lock timeout, and not a definition that has just changed.
       if (const auto& state = rows.error().sqlstate; state != "55P03" && !state.starts_with("42"))
-        reading.damage = format("table {} cannot be read: {}", name, rows.error().message);
+        reading.damage = Phrase("table {} cannot be read: {}", name, rows.error().message);
     }
     return {};
   }

@@ -5,6 +5,7 @@
 
 #include "scenarios/real_database/client_proxy.h"
 #include "scenarios/real_database/facts.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 #include "sim/injector.h"
 #include "sim/simulation.h"
@@ -120,8 +121,8 @@ bool ServerProcess::read_once(ContentsReader& reader) {
   auto reading = reader.read(seen.reach);
   machine_.reading_since.reset();
   machine_.trouble = reading                ? reading->damage
-                     : port_.is_listening() ? reading.error().message
-                                            : "it accepts no connections";
+                     : port_.is_listening() ? Phrase(reading.error().message)
+                                            : Phrase("it accepts no connections");
   if (!reading) return false;
   if (rows_in(*reading) > most_rows) {
     machine_.context.fail(node_, format("its tables have more than {} rows, and logquake reads "

@@ -19,6 +19,7 @@
 #include "scenarios/services/plan/service_reader.h"
 #include "scenarios/services/world/apps_world.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -166,7 +167,7 @@ class AppsPart : public Part {
   void describe(Pipeline& pipeline) const override {
     for (const auto& service : plan_.services) {
       const auto table = format("service.{}", &service - plan_.services.data());
-      Link link{Link::Kind::application, "service " + service.name};
+      Link link{Link::Kind::application, Phrase("service {}", service.name)};
       for (const auto& listener : service.listeners) {
         for (const auto& topic : listener.topics) {
           link.read_topic(topic);

@@ -23,6 +23,7 @@
 #include "scenarios/streams/checkers/checkers.h"
 #include "scenarios/streams/world/streams_world.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/setting_values.h"
 
 namespace logquake::scenario {
@@ -124,7 +125,7 @@ std::optional<RecordsWorkload::Line> line_in(std::string_view text) {
 }
 
 Link link_of(const StreamsApplication& application, const std::string& table) {
-  Link link{Link::Kind::application, "streams " + application.id()};
+  Link link{Link::Kind::application, Phrase("streams {}", application.id())};
   const auto topology = application.topology();
   const auto full_name = [&](const std::string& topic) {
     return topology.internal_topics().contains(topic) ? application.id() + '-' + topic : topic;

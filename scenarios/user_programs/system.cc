@@ -16,6 +16,7 @@
 #include "scenarios/user_programs/plan/request_delay.h"
 #include "scenarios/user_programs/world/programs_world.h"
 #include "sim/base/contains.h"
+#include "sim/base/phrase.h"
 #include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
@@ -143,7 +144,7 @@ class ProgramsPart : public Part {
       return StoreId{end.is_table ? StoreId::Kind::table : StoreId::Kind::topic, end.name};
     };
     for (const auto& program : programs_) {
-      Link link{Link::Kind::program, "program " + program.name};
+      Link link{Link::Kind::program, Phrase("program {}", program.name)};
       for (const auto& leads : setup_.plan.leads_to) {
         if (leads.from.is_http ? leads.from.name != program.name : programs_.size() > 1) continue;
         if (!leads.from.is_http)

@@ -8,6 +8,7 @@ add_library(logquake_base
   curl_options.cc
   hash.cc
   json_text.cc
+  phrase.cc
   properties_text.cc
   ratio.cc
   regex.cc
@@ -44,6 +45,7 @@ logquake_test(base
     hash_test.cc
     index_test.cc
     packing_test.cc
+    phrase_test.cc
     properties_text_test.cc
     ratio_test.cc
     regex_test.cc

@@ -15,7 +15,7 @@ TEST(Text, IsANumberOnlyAsAWhole) {
 }
 
 TEST(Text, IsJoinedWithNothingAtItsEnds) {
-  EXPECT_EQ(joined({}), "");
+  EXPECT_EQ(joined(std::vector<std::string>()), "");
   EXPECT_EQ(joined({"a"}), "a");
   EXPECT_EQ(joined({"", "b", ""}), ", b, ");
   EXPECT_EQ(joined({"a", "b"}, " and "), "a and b");

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/base/format.h"
 #include "sim/base/hash.h"
+#include "sim/base/phrase.h"
 #include "sim/injector.h"
 #include "sim/network/network.h"
 #include "sim/random.h"
@@ -96,8 +96,8 @@ std::vector<NodeId> FaultContext::in_keyed_order(std::vector<NodeId> nodes,
   return nodes;
 }
 
-std::string lasting(Duration duration) {
-  return duration > Duration::zero() ? format(" for {}", to_text(duration)) : std::string();
+Phrase lasting(Duration duration) {
+  return duration > Duration::zero() ? Phrase(" for {}", duration) : Phrase();
 }
 
 }  // namespace logquake::sim

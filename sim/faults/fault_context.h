@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/base/phrase.h"
 #include "sim/base/time.h"
 #include "sim/faults/choice_key.h"
 #include "sim/faults/target.h"
@@ -25,7 +26,7 @@ class FaultContext {
   FaultContext(Simulation& simulation, EventId cause, int step = -1)
       : simulation_(simulation), cause_(cause), step_(step) {}
   /// `description` is what output calls the fault if it misses a node.
-  FaultContext(Simulation& simulation, EventId cause, int step, std::string description)
+  FaultContext(Simulation& simulation, EventId cause, int step, Phrase description)
       : simulation_(simulation), cause_(cause), step_(step), description_(std::move(description)) {}
 
   Simulation& simulation() const { return simulation_; }
@@ -69,10 +70,10 @@ class FaultContext {
   Simulation& simulation_;
   EventId cause_;
   int step_;  // the number of the plan's step; -1: none
-  std::string description_;
+  Phrase description_;
 };
 
 /// " for 3s", or nothing for a fault that lasts until healed: how sentences end.
-std::string lasting(Duration duration);
+Phrase lasting(Duration duration);
 
 }  // namespace logquake::sim

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/faults/fault_context.h"
 #include "sim/injector.h"
 #include "sim/schedule/site_holds.h"
@@ -12,8 +13,8 @@
 
 namespace logquake::sim {
 
-std::string Invoke::sentence() const {
-  return format("{}{}{}", action.empty() ? "nothing is invoked" : action,
+Phrase Invoke::sentence() const {
+  return Phrase("{}{}{}", action.empty() ? Phrase("nothing is invoked") : Phrase(action),
                 argument.empty() ? "" : " ", argument);
 }
 
@@ -26,10 +27,10 @@ void Invoke::strike(const FaultContext& context) const {
   if (!done) context.miss(sentence(), to_string(done.error()));
 }
 
-std::string Hold::sentence() const {
-  return format("{} held at {}{}{}{}", node == "*" ? "tasks are" : node + " is", site,
-                task.empty() ? "" : format(" in its task {}", task),
-                until.kind.empty() ? "" : format(" until {}", to_string(until)), lasting(duration));
+Phrase Hold::sentence() const {
+  return Phrase("{} held at {}{}{}{}", node == "*" ? Phrase("tasks are") : Phrase("{} is", node),
+                site, task.empty() ? "" : Phrase(" in its task {}", task),
+                until.kind.empty() ? "" : Phrase(" until {}", to_string(until)), lasting(duration));
 }
 
 void Hold::strike(const FaultContext& context) const {

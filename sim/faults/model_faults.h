@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "sim/base/fields.h"
+#include "sim/base/phrase.h"
 #include "sim/base/time.h"
 #include "sim/faults/fault_traits.h"
 #include "sim/faults/field.h"
@@ -28,7 +29,7 @@ struct Invoke {
     io(field::Action("action"), action);
     io(field::Argument("argument"), argument);
   }
-  std::string sentence() const;
+  Phrase sentence() const;
   void strike(const FaultContext& context) const;
 };
 
@@ -51,7 +52,7 @@ struct Hold {
     io("until", until);
     io(field::Lasts("for"), duration);
   }
-  std::string sentence() const;
+  Phrase sentence() const;
   void strike(const FaultContext& context) const;
 };
 

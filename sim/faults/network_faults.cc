@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/faults/fault_context.h"
 #include "sim/injector.h"
 #include "sim/network/network.h"
@@ -78,7 +79,7 @@ void Break::strike(const FaultContext& context) const {
                 [&](NodeId one, NodeId other) { context.network().break_connections(one, other); });
 }
 
-std::string HealNetwork::sentence() const { return "the network heals"; }
+Phrase HealNetwork::sentence() const { return Phrase("the network heals"); }
 
 void HealNetwork::strike(const FaultContext& context) const { context.network().heal_all(); }
 

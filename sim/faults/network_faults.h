@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "sim/base/fields.h"
+#include "sim/base/phrase.h"
 #include "sim/base/time.h"
 #include "sim/faults/fault_traits.h"
 #include "sim/faults/field.h"
@@ -94,7 +95,7 @@ struct HealNetwork {
   static constexpr FaultTraits traits{.key = key, .family = FaultFamily::network};
   template <class Io>
   void io(Io&) {}
-  std::string sentence() const;
+  Phrase sentence() const;
   void strike(const FaultContext& context) const;
 };
 

@@ -1,6 +1,7 @@
 #include "sim/faults/node_faults.h"
 
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/faults/fault_context.h"
 #include "sim/injector.h"
 #include "sim/simulation.h"
@@ -9,18 +10,18 @@ namespace logquake::sim {
 namespace {
 
 // " and ...": what becomes of the unsynced pages, where that is not left to chance.
-std::string_view how(PowerFate fate) {
+Phrase how(PowerFate fate) {
   switch (fate) {
     case PowerFate::drawn:
       break;
     case PowerFate::kept:
-      return "; all unsynced pages had been written";
+      return Phrase("; all unsynced pages had been written");
     case PowerFate::lost:
-      return " and all unsynced pages";
+      return Phrase(" and all unsynced pages");
     case PowerFate::torn:
-      return " and a part of every unsynced page";
+      return Phrase(" and a part of every unsynced page");
     case PowerFate::suffix:
-      return " and the unsynced pages from some on";
+      return Phrase(" and the unsynced pages from some on");
   }
   return {};
 }
@@ -38,17 +39,17 @@ std::string restore_refusal(const FaultContext& context, NodeId node) {
 
 }  // namespace
 
-std::string ProcessCrash::sentence() const { return format("the process on {} crashes", node); }
+Phrase ProcessCrash::sentence() const { return Phrase("the process on {} crashes", node); }
 
 void ProcessCrash::strike(const FaultContext& context) const {
   context.each(node, [&](NodeId id) { context.simulation().crash_process(id, context.cause()); });
 }
 
-std::string PowerLoss::sentence() const {
+Phrase PowerLoss::sentence() const {
   std::string names = node;
   for (const auto& each : nodes) names += (names.empty() ? "" : ", ") + each;
   const bool several = nodes.size() + (node.empty() ? 0 : 1) > 1;
-  return format("{} {} power{}", names, several ? "lose" : "loses", how(fate));
+  return Phrase("{} {} power{}", names, several ? "lose" : "loses", how(fate));
 }
 
 void PowerLoss::strike(const FaultContext& context) const {
@@ -57,13 +58,13 @@ void PowerLoss::strike(const FaultContext& context) const {
   for (const auto& each : nodes) context.each(each, lose);
 }
 
-std::string Restart::sentence() const { return format("{} is started", node); }
+Phrase Restart::sentence() const { return Phrase("{} is started", node); }
 
 void Restart::strike(const FaultContext& context) const {
   context.each(node, [&](NodeId id) { context.simulation().restart(id, context.cause()); });
 }
 
-std::string Pause::sentence() const { return format("{} freezes{}", node, lasting(duration)); }
+Phrase Pause::sentence() const { return Phrase("{} freezes{}", node, lasting(duration)); }
 
 void Pause::strike(const FaultContext& context) const {
   context.each(node, [&](NodeId id) {
@@ -112,8 +113,8 @@ void WipeDisk::strike(const FaultContext& context) const {
       [&](NodeId id) { context.simulation().wipe_disk(id, context.cause()); });
 }
 
-std::string SnapshotDisk::sentence() const {
-  return format("a snapshot is taken of the disk of {}", node);
+Phrase SnapshotDisk::sentence() const {
+  return Phrase("a snapshot is taken of the disk of {}", node);
 }
 
 void SnapshotDisk::strike(const FaultContext& context) const {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/base/fields.h"
+#include "sim/base/phrase.h"
 #include "sim/base/time.h"
 #include "sim/disk/power_fate.h"
 #include "sim/faults/fault_traits.h"
@@ -29,7 +30,7 @@ struct ProcessCrash {
   void io(Io& io) {
     io(field::Victim("node"), node);
   }
-  std::string sentence() const;
+  Phrase sentence() const;
   void strike(const FaultContext& context) const;
 };
 
@@ -48,7 +49,7 @@ struct PowerLoss {
     io(field::MoreVictims("nodes"), nodes);
     io("fate", fate);
   }
-  std::string sentence() const;
+  Phrase sentence() const;
   void strike(const FaultContext& context) const;
 };
 
@@ -61,7 +62,7 @@ struct Restart {
   void io(Io& io) {
     io(field::Victim("node"), node);
   }
-  std::string sentence() const;
+  Phrase sentence() const;
   void strike(const FaultContext& context) const;
 };
 
@@ -77,7 +78,7 @@ struct Pause {
     io(field::Victim("node"), node);
     io(field::Lasts("for"), duration);
   }
-  std::string sentence() const;
+  Phrase sentence() const;
   void strike(const FaultContext& context) const;
 };
 
@@ -139,7 +140,7 @@ struct SnapshotDisk {
   void io(Io& io) {
     io(field::Victim("node"), node);
   }
-  std::string sentence() const;
+  Phrase sentence() const;
   void strike(const FaultContext& context) const;
 };
 

@@ -1,6 +1,6 @@
 #include "sim/network/latency.h"
 
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/random.h"
 
 namespace logquake::sim {
@@ -41,14 +41,13 @@ Duration Latency::most() const {
   return low;
 }
 
-std::string sentence_of(const Latency& latency) {
+Phrase sentence_of(const Latency& latency) {
   if (latency.distribution == Distribution::exponential) {
-    return format("{} and on the average {} more", to_text(latency.low), to_text(latency.mean));
+    return Phrase("{} and on the average {} more", latency.low, latency.mean);
   }
-  const auto body = format("between {} and {}", to_text(latency.low), to_text(latency.high));
+  auto body = Phrase("between {} and {}", latency.low, latency.high);
   if (latency.distribution == Distribution::uniform) return body;
-  return format("{}, and {} of them up to {}", body, to_string(latency.tail_chance),
-                to_text(latency.tail));
+  return Phrase("{}, and {} of them up to {}", body, to_string(latency.tail_chance), latency.tail);
 }
 
 }  // namespace logquake::sim

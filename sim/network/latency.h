@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "sim/base/phrase.h"
 #include "sim/base/ratio.h"
 #include "sim/base/time.h"
 
@@ -50,6 +51,6 @@ struct Latency {
 };
 
 /// "between 1ms and 5ms", "1ms and on the average 20ms more".
-std::string sentence_of(const Latency& latency);
+Phrase sentence_of(const Latency& latency);
 
 }  // namespace logquake::sim

@@ -23,7 +23,8 @@ std::string FaultMissed::reason() const {
 }
 
 std::string FaultMissed::sentence() const {
-  return format("fault not injected: {} ({})", description.empty() ? what : description, reason());
+  return format("fault not injected: {} ({})", description.empty() ? what : description.text(),
+                reason());
 }
 
 std::string NodeLostPower::sentence() const {

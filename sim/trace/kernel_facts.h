@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/fact.h"
 #include "sim/trace/fact_list.h"
 
@@ -102,13 +103,13 @@ struct FaultStruck {
   std::string what;       // the hashed text, with the targets as they were settled
   /// The machines that the fault names; none where it is about all of them, or about none.
   std::vector<std::string> nodes{};
-  std::string description{};  // replaces `what` in output; not hashed
+  Phrase description{};  // replaces `what` in output; not hashed
   LOGQUAKE_FIELDS(step, fault, what);
   template <class Io>
   void follows(Io& io) {
     io("nodes", nodes);
   }
-  std::string sentence() const { return description.empty() ? what : description; }
+  Phrase sentence() const { return description.empty() ? Phrase(what) : description; }
 };
 
 /// A site in the code did what is allowed but rare.
@@ -149,7 +150,7 @@ struct FaultMissed {
   std::int64_t step = 0;
   std::string what;
   std::string why;
-  std::string description{};  // replaces `what` in output; not hashed
+  Phrase description{};  // replaces `what` in output; not hashed
   LOGQUAKE_FIELDS(step, what, why);
   /// `why` as it is worded in output.
   std::string reason() const;

@@ -54,7 +54,7 @@ export function link_document(page: Page, root: HTMLElement): void {
   for (const box of document.querySelectorAll<HTMLElement>(".drawing, .wide"))
     if (box.scrollWidth > box.clientWidth) box.tabIndex = 0;
 
-  translate_document(page, root);
+  translate_document(page);
   effect(() => {
     const language = page.language.value;
     for (const button of document.querySelectorAll<HTMLElement>("button.time")) button.title = words_in(language).show;

@@ -3,8 +3,7 @@
 import { type Signal, computed, signal } from "@preact/signals";
 import type { View } from "./data/block";
 import { views_of } from "./data/fold";
-import { in_korean } from "./data/korean";
-import { phrase_in_korean } from "./data/phrases";
+import { event_in_korean, value_in_korean } from "./data/korean";
 import { type Event, type Run, count_until, is_message } from "./data/run";
 import { has_word, search, words_of } from "./data/search";
 import { type Subject, most_telling, subjects_of } from "./data/subjects";
@@ -192,13 +191,20 @@ export class Page {
   /** How the run ended, in the reader's language. */
   verdict(): string {
     const { verdict } = this.run.header.run;
-    return (this.language.value === "ko" && phrase_in_korean(verdict)) || verdict;
+    return this.language.value === "ko" ? value_in_korean(verdict) : verdict;
   }
 
   /** What an event says, in the reader's language where there are words for it, and which language that is. */
   says(event: Event): { text: string; lang: Language } {
-    const korean = this.language.value === "ko" && !is_message(event) ? in_korean(this.run, event) : null;
+    const korean = this.language.value === "ko" && !is_message(event) ? this.korean_sentence(event) : null;
     return korean === null ? { text: this.run.sentence(event), lang: "en" } : { text: korean, lang: "ko" };
+  }
+
+  private korean_sentence(fact: number): string | null {
+    const { run } = this;
+    const kind = run.kind_name(fact);
+    const fault = kind === "fault.struck" ? run.header.faults.find((each) => each.fact === fact) : undefined;
+    return fault?.ko ?? event_in_korean(kind, (name) => run.field(fact, name));
   }
 
   /** What had happened by the chosen instant: all facts before this row. */

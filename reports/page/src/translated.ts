@@ -1,9 +1,6 @@
-// The static part of the page in the reader's language: sentences of facts, and whatever phrases.ts knows.
+// The static part of the page in the reader's language: the sentences of trace events, and the elements with `data-ko`.
 
 import { effect } from "@preact/signals";
-import clauses from "./clauses.ko.json";
-import { sentences_in_korean } from "./data/explanations";
-import { phrase_in_korean } from "./data/phrases";
 import { count_until } from "./data/run";
 import type { Page } from "./page";
 
@@ -29,7 +26,7 @@ function sentence_in(element: HTMLElement): ChildNode | null {
   return said ? said.firstChild : element.lastChild;
 }
 
-function translations(page: Page, root: HTMLElement): Translated[] {
+function translations(page: Page): Translated[] {
   const found = new Map<Text, Translated>();
   const add = (text: Text, korean: string | null) => {
     const inner = text.data.trim();
@@ -43,31 +40,18 @@ function translations(page: Page, root: HTMLElement): Translated[] {
     const { text: said, lang } = page.says(fact);
     add(text, lang === "ko" ? said : null);
   }
-  for (const clause of document.querySelectorAll("details[id]")) {
-    const sentence = clause.querySelector("summary")?.lastChild;
-    if (sentence instanceof Text) add(sentence, (clauses as Record<string, string>)[clause.id] ?? null);
-  }
-  // These are put together from several sentences.
-  for (const { firstChild: text } of document.querySelectorAll("#changed b, .explanation dd")) {
-    if (text instanceof Text) add(text, sentences_in_korean(text.data, clauses));
-  }
-  const texts = document.createTreeWalker(document.querySelector("main")!, NodeFilter.SHOW_TEXT);
-  while (texts.nextNode()) {
-    const text = texts.currentNode as Text;
-    const english = text.data.trim();
-    if (!english || found.has(text) || root.contains(text)) continue;
-    if (!text.parentElement!.closest("script, style, code, pre, button, #facts td, details[id]"))
-      add(text, phrase_in_korean(english));
+  for (const { firstChild: text, dataset } of document.querySelectorAll<HTMLElement>("[data-ko]")) {
+    if (text instanceof Text) found.set(text, { text, english: text.data, korean: dataset.ko! });
   }
   return [...found.values()];
 }
 
-export function translate_document(page: Page, root: HTMLElement): void {
+export function translate_document(page: Page): void {
   let all: Translated[] | null = null;
   effect(() => {
     const language = page.language.value;
     if (language !== "ko" && !all) return;
-    all ??= translations(page, root);
+    all ??= translations(page);
     for (const { text, english, korean } of all) {
       text.data = language === "ko" ? korean : english;
       text.parentElement!.lang = language;

@@ -4,7 +4,6 @@
 usage: real_run_test.py PATH-OF-LOGQUAKE
 """
 
-import base64
 import json
 import pathlib
 import re
@@ -13,13 +12,9 @@ import subprocess
 import sys
 import tempfile
 import unittest
-import zlib
 
 sys.path.insert(0, str(pathlib.Path(__file__).parent))
 import browser
-
-root = pathlib.Path(__file__).resolve().parents[3]
-sentences = [root / "reports/page/src/machines.ko.json", root / "harness/korean.json", *sorted(root.glob("scenarios/*/korean.json"))]
 
 
 class RealRunTest(unittest.TestCase):
@@ -164,21 +159,6 @@ class RealRunTest(unittest.TestCase):
             self.open()
             self.assertEqual(self.browser.broken_rules(), [])
             self.assertLessEqual(self.browser.run("return document.documentElement.scrollWidth"), width)
-
-    def test_korean_sentences_fit_the_facts(self):
-        text = re.search(r'id="run"[^>]*>([^<]+)<', self.page.read_text()).group(1)
-        block = zlib.decompress(base64.b64decode(text))
-        header = json.loads(block[4:4 + int.from_bytes(block[:4], "little")])
-        fields = {kind["name"]: {field["name"] for field in kind["fields"]} for kind in header["kinds"]}
-        known = set()
-        for path in sentences:
-            for key, sentence in json.loads(path.read_text()).items():
-                kind = key.split(" ")[0]
-                if kind in fields:
-                    known.add(key)
-                    self.assertLessEqual(set(re.findall(r"\{[?*]?(\w+)", sentence)), fields[kind], key)
-
-        self.assertLessEqual(set(fields), known)
 
     def test_says_in_korean_what_held_and_what_struck(self):
         self.open("#lang=ko")

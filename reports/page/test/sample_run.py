@@ -194,8 +194,8 @@ def write(path, block, other=None):
     pathlib.Path(path).write_text(f"""<!doctype html><html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; img-src data:">
 <link rel="icon" href="data:,"><title>sample</title><style>{style}{(page / "page.css").read_text()}</style></head><body><main>
-<header class="card banner tone-bad"><div class="verdict">violated</div><h1>sample</h1><p>An invented run.</p></header>
-<div id="picture"></div><h2 id="story">Timeline</h2>
+<header class="card banner tone-bad"><div class="verdict"><span data-ko="불변식 위반">violated</span></div><h1>sample</h1><p>An invented run.</p></header>
+<div id="picture"></div><h2 id="story"><span data-ko="타임라인">Timeline</span></h2>
 <p data-fact="0">0.001s broker-3 leads</p><p id="told">What happened stands here without script. <a class="clause" href="#K-1">K-1</a></p>
 <details id="K-1"><summary><span class="clause">K-1</span> Leaders lead.</summary><p>And followers follow.</p></details></main>{carried}<script>{(page / "page.js").read_text()}</script></body></html>""")
 

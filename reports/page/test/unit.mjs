@@ -1,12 +1,17 @@
 // The pure functions of the playground and its pictures.
 import assert from "node:assert/strict";
 import test from "node:test";
-import { sentences_in_korean, sentences_of } from "../src/data/explanations";
+import * as korean from "korean";
+import { event_in_korean, state_in_korean } from "../src/data/korean";
 import { first_prompt, interpret } from "../src/play/console_input";
+import { presets } from "../src/play/presets";
+import { english } from "../src/play/english";
 import { ranges } from "../src/scene/parts";
 import { compare, struct_field } from "../src/scene/pipeline";
 import { gap, shown_offsets } from "../src/scene/replication";
 import { Scene } from "../src/scene/scene";
+import { scene_words } from "../src/scene/words";
+import { words_in } from "../src/words";
 
 function scene_of(...facts) {
   const scene = new Scene();
@@ -93,32 +98,28 @@ test("the console follows the prompts of tutorials", () => {
   assert.equal(step("exit"), "shell operator-1: .\\bin\\windows\\kafka-console-producer.bat --topic t\n>exit");
 });
 
-test("one entry translates a cause in each frame", () => {
-  const cause = sentences_in_korean("the polling query cannot see updates");
-  assert.equal(sentences_in_korean("The polling query cannot see updates (mode=incrementing)."), `${cause}(mode=incrementing).`);
-  assert.equal(
-    sentences_in_korean("For 1,200 of them: the polling query cannot see updates (a retry). The others: acks=1; a snapshot."),
-    `그중 1,200개의 원인: ${cause}(재시도). 나머지의 원인: acks=1; 스냅샷.`,
-  );
-  assert.equal(sentences_in_korean("Group a keeps failing. Sink b has stopped."), "a 그룹이 계속 실패합니다. b 싱크 커넥터가 멈췄습니다.");
+test("an event is rendered from its fields, and a special case has its own template", () => {
+  const fields = { partition: "t-0", leader: 2, epoch: 5, isr: [2] };
+  const field = (name) => fields[name];
+  assert.match(event_in_korean("broker.leader-elected", field), /^t-0 파티션의 리더로 2번 브로커를/);
+  assert.match(state_in_korean("broker.leader-elected", field), /^리더 2, 에포크 5/);
+
+  fields.leader = -1;
+  assert.match(event_in_korean("broker.leader-elected", field), /^t-0 파티션에 리더가 없습니다/);
+  assert.equal(event_in_korean("plugin.event", field), null);
 });
 
-test("values and error messages stay as they are, also with full stops in them", () => {
-  const error = "org.x.DataException: Unknown magic byte (id 7). Tables a and b. Retry";
-  assert.equal(sentences_in_korean(`${error} (a failover). The cause is a retry.`), `${error} (페일오버). 근본 원인: 재시도.`);
-  assert.equal(
-    sentences_in_korean("Set query=SELECT 'a. B' (connector c) and acks=all (producer of t and 2 more). No setting cures this."),
-    "다음 설정을 적용하세요: query=SELECT 'a. B' (c 커넥터), acks=all (t 토픽의 프로듀서 외 2개). 설정으로는 해결할 수 없습니다.",
-  );
-  assert.match(sentences_in_korean('The handler wrote, then failed with "No. Not now", and its retry wrote again.'), /^핸들러가 .*"No\. Not now"/);
+test("only a field of a closed set is translated", () => {
+  const fields = { client: "closed", why: "closed" };
+  assert.match(event_in_korean("zookeeper.connection-closed", (name) => fields[name]), /^closed 클라이언트[^a-z]*$/);
 });
 
-test("an unknown cause stays English, and its neighbours do not", () => {
-  const sentences = sentences_of("The moon was full (acks=1). No experiment has tested the cause.");
-  assert.deepEqual(sentences.map(({ korean }) => korean === null), [true, false]);
-});
-
-test("a broken rule is told with its Korean summary", () => {
-  const english = "This breaks the rule K-1: One. Two. The harm below may be its cause.";
-  assert.equal(sentences_in_korean(english, { "K-1": "하나." }), "K-1 규칙을 위반합니다: 하나. 아래의 문제가 원인일 수 있습니다.");
+test("the catalogue has exactly the page's own words", () => {
+  const of_presets = presets.flatMap(({ title, suggestion }) => [title.en, suggestion.en]);
+  const used = {
+    report: Object.values(words_in("en")),
+    scene: Object.values(scene_words("en")),
+    playground: [...Object.values(english), ...of_presets],
+  };
+  for (const [context, texts] of Object.entries(used)) assert.deepEqual(new Set(Object.keys(korean[context])), new Set(texts));
 });

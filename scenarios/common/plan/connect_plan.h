@@ -10,6 +10,7 @@
 #include "models/tools/typed_commands.h"
 #include "scenarios/common/plan/cluster_plan.h"
 #include "scenarios/common/plan/database_plan.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -33,7 +34,7 @@ struct RowRoute {
   /// The connectors that carry the rows; empty where nobody can say.
   std::set<std::string> carriers{};
   /// Why a row of the target cannot be told by one of the source; empty where it can.
-  std::string obscured{};
+  Phrase obscured{};
   /// Where replicas have the tables too: the servers that the connectors log in at.
   std::string from_server{};
   std::string to_server{};

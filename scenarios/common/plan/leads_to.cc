@@ -6,6 +6,7 @@
 #include "scenarios/common/key_choices.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
 
@@ -97,16 +98,17 @@ void read_end_filter(TableReader& parameters, std::string_view key, LeadsTo::End
 
 }  // namespace
 
-std::string target_text(const LeadsTo::End& end) {
-  return (end.is_http ? "HTTP service " : end.is_table ? "table " : "topic ") + end.name;
+Phrase target_text(const LeadsTo::End& end) {
+  if (end.is_http) return Phrase("HTTP service {}", end.name);
+  return end.is_table ? Phrase("table {}", end.name) : Phrase("topic {}", end.name);
 }
 
-std::string LeadsTo::from_text() const {
-  return from.is_http ? "HTTP clients of " + from.name : target_text(from);
+Phrase LeadsTo::from_text() const {
+  return from.is_http ? Phrase("HTTP clients of {}", from.name) : target_text(from);
 }
 
-std::string LeadsTo::to_text() const {
-  std::vector<std::string> all;
+Phrase LeadsTo::to_text() const {
+  std::vector<Phrase> all;
   for (const auto& target : to) all.push_back(target_text(target));
   return joined(all, " or ");
 }

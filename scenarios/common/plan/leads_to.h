@@ -10,6 +10,7 @@
 #include "harness/document/table_reader.h"
 #include "harness/scenario/choice.h"
 #include "scenarios/common/plan/item_filter.h"
+#include "sim/base/phrase.h"
 #include "sim/base/result.h"
 
 namespace logquake::scenario::ledger {
@@ -42,14 +43,14 @@ struct LeadsTo {
   bool in_order = false;
   Place place_of_to{};
 
-  std::string from_text() const;
+  Phrase from_text() const;
   /// "topic invoices or topic orders.DLT".
-  std::string to_text() const;
+  Phrase to_text() const;
   bool names_topic(const std::string& topic) const;
 };
 
 /// "table shop.orders", "HTTP service payments".
-std::string target_text(const LeadsTo::End& end);
+Phrase target_text(const LeadsTo::End& end);
 
 std::vector<KeyChoice> leads_to_keys();
 /// A name that begins with one of `databases` and a dot is a table, unless "topic=" is before it.

@@ -16,9 +16,9 @@
 #include "models/database/storage/engine.h"
 #include "scenarios/connect/checkers/checkers.h"
 #include "sim/base/cached_map.h"
-#include "sim/base/format.h"
 #include "sim/base/hash.h"
 #include "sim/base/hot.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -123,7 +123,7 @@ class SourceOffsetsAreCovered : public SelectiveChecker {
   void at_end(const Ending&, Findings& findings) override {
     findings.promise(
         "C-INV-20",
-        format("{} source offsets stored, each after its records were acknowledged", commits_));
+        Phrase("{} source offsets stored, each after its records were acknowledged", commits_));
   }
 
  private:
@@ -137,7 +137,7 @@ class SourceOffsetsAreCovered : public SelectiveChecker {
     if (const auto open = reads.drop_through(fact.source_offset)) {
       findings.violation(
           "C-INV-20",
-          format("{}: the stored offset {} of {} covers the record {}, which Kafka has not "
+          Phrase("{}: the stored offset {} of {} covers the record {}, which Kafka has not "
                  "acknowledged",
                  fact.connector, fact.source_offset, fact.source_partition, open->offset),
           {open->fact});
@@ -181,7 +181,7 @@ class SinkOffsetsAreCovered : public SelectiveChecker {
       const auto end = partition == group->second.end() ? 0 : partition->second;
       if (committed->offset.value() > end) {
         findings.violation("C-INV-21",
-                           format("group {} commits offset {} of {}, but the sink has written only "
+                           Phrase("group {} commits offset {} of {}, but the sink has written only "
                                   "the records below offset {}",
                                   committed->group, committed->offset, committed->partition, end));
       }
@@ -190,7 +190,7 @@ class SinkOffsetsAreCovered : public SelectiveChecker {
   void at_end(const Ending&, Findings& findings) override {
     findings.promise(
         "C-INV-21",
-        format("{} sink offsets committed, each after its records were written", commits_));
+        Phrase("{} sink offsets committed, each after its records were written", commits_));
   }
 
  private:
@@ -204,7 +204,7 @@ class SinkOffsetsAreCovered : public SelectiveChecker {
       return;
     findings.violation(
         "C-INV-21",
-        format("task {}-{} completes a put to {} while its transaction on {} is still open",
+        Phrase("task {}-{} completes a put to {} while its transaction on {} is still open",
                fact.connector, fact.task, fact.table, fact.server));
   }
 

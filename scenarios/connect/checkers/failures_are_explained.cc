@@ -18,7 +18,7 @@
 #include "scenarios/connect/postgres_excuses.h"
 #include "scenarios/connect/views/obstacles.h"
 #include "scenarios/database/excuses.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -45,17 +45,17 @@ class FailuresAreExplained : public SelectiveChecker {
       if (reconfigured_.contains(task->connector) &&
           task->reason.ends_with(connect::error_texts::newer_task_configs))
         outdated_starts_.insert(task->reason);
-      const auto who = format("task {}-{}", task->connector, task->task);
+      const auto who = Phrase("task {}-{}", task->connector, task->task);
       tasks_[who] = {task->connector, task->task};
       fail(who, task->reason, event);
     } else if (const auto* connector = event.as<connect::ConnectorFailed>()) {
-      fail(format("connector {}", connector->connector), connector->reason, event);
+      fail(Phrase("connector {}", connector->connector), connector->reason, event);
     } else if (const auto* running = event.as<connect::TaskStarted>()) {
-      recover(format("task {}-{}", running->connector, running->task));
+      recover(Phrase("task {}-{}", running->connector, running->task));
     } else if (const auto* started = event.as<connect::ConnectorStarted>()) {
-      recover(format("connector {}", started->connector));
+      recover(Phrase("connector {}", started->connector));
     } else if (const auto* removed = event.as<connect::ConnectorRemoved>()) {
-      recover(format("connector {}", removed->connector));
+      recover(Phrase("connector {}", removed->connector));
       find_tasks(removed->connector, event.at);
     } else if (const auto* committed = event.as<connect::TasksCommitted>()) {
       if (committed->inconsistent) {
@@ -82,36 +82,38 @@ class FailuresAreExplained : public SelectiveChecker {
       const bool fails_again =
           times.count >= 10 && ending.now - times.last < 15s && times.last - healed_ > 45s;
       const bool is_now = fails_again || (now != failed_.end() && now->second == reason);
-      const auto again = times.count == 1 ? std::string() : format(" ({} times)", times.count);
+      const auto again = times.count == 1 ? Phrase() : Phrase(" ({} times)", times.count);
       if (const auto known = causes_.find(reason); known != causes_.end()) {
         // If it stays FAILED, the run converges only where the server has really lost the slot or is down.
         findings.breach({"C-TSK-1",
                          Harm::outage,
-                         format("{} FAILED: {}", who, reason),
+                         Phrase("{} FAILED: {}", who, reason),
                          {},
                          1,
                          {times.last_fact},
                          "task failure"},
                         {&excuses::failed_task, "", {}, known->second.text, known->second.entry});
       } else if (times.is_unexplained && !is_now && outdated_starts_.contains(reason)) {
-        findings.breach(
-            {"C-TSK-1",
-             Harm::outage,
-             format("{} FAILED: {}", who, reason),
-             {},
-             times.count,
-             {times.fact},
-             "task failure"},
-            {&excuses::failed_task, "", {}, "new task configurations during a task's start"});
+        findings.breach({"C-TSK-1",
+                         Harm::outage,
+                         Phrase("{} FAILED: {}", who, reason),
+                         {},
+                         times.count,
+                         {times.fact},
+                         "task failure"},
+                        {&excuses::failed_task,
+                         "",
+                         {},
+                         Phrase("new task configurations during a task's start")});
       } else if (times.is_unexplained) {
         findings.doubt(report::DoubtKind::unexplained,
-                       format("{} FAILED at {}{}, before any fault was injected: {}", who,
+                       Phrase("{} FAILED at {}{}, before any fault was injected: {}", who,
                               to_text(times.first), again, reason));
       } else if (is_now && is_position_gone(reason)) {
         // changes-are-captured verifies that the server really lacks that position.
         findings.breach({"C-TSK-1",
                          Harm::outage,
-                         format("{} stays FAILED: {}", who, reason),
+                         Phrase("{} stays FAILED: {}", who, reason),
                          {},
                          1,
                          {times.last_fact}},
@@ -119,12 +121,12 @@ class FailuresAreExplained : public SelectiveChecker {
       } else if (is_now) {
         findings.doubt(
             report::DoubtKind::unexplained,
-            format("{} has been FAILED since {}{}{}: {}", who, to_text(times.last), again,
-                   ending.healed ? ", although all faults have healed" : "", reason));
+            Phrase("{} has been FAILED since {}{}{}: {}", who, to_text(times.last), again,
+                   ending.healed ? Phrase(", although all faults have healed") : "", reason));
       } else {
         findings.breach({"C-TSK-1",
                          Harm::outage,
-                         format("{} was FAILED until it was restarted: {}", who, reason),
+                         Phrase("{} was FAILED until it was restarted: {}", who, reason),
                          {},
                          times.count,
                          {times.fact},
@@ -134,20 +136,20 @@ class FailuresAreExplained : public SelectiveChecker {
     }
     for (const auto& [connector, stall] : without_tasks_) {
       findings.doubt(report::DoubtKind::unexplained,
-                     format("connector {} has had no tasks since {}: {}", connector,
-                            to_text(stall.since), no_configurations));
+                     Phrase("connector {} has had no tasks since {}: {}", connector,
+                            to_text(stall.since), Phrase::translatable(no_configurations)));
     }
     for (const auto& [connector, stall] : stalls_) {
       findings.breach({"C-TSK-1",
                        Harm::outage,
-                       format("connector {} ran without tasks until it was recreated: {}",
-                              connector, no_configurations),
+                       Phrase("connector {} ran without tasks until it was recreated: {}",
+                              connector, Phrase::translatable(no_configurations)),
                        {},
                        1,
                        {stall.fact}},
                       {&excuses::lost_task_configs});
     }
-    if (failures_.empty()) findings.promise("C-TSK-1", "no connector or task ever FAILED");
+    if (failures_.empty()) findings.promise("C-TSK-1", Phrase("no connector or task ever FAILED"));
   }
 
  private:
@@ -163,16 +165,17 @@ class FailuresAreExplained : public SelectiveChecker {
       last_gtids_[event.node] = logged->gtid;
     } else if (const auto* opened = event.as<database::LogOpened>()) {
       const auto last = std::exchange(last_gtids_[event.node], opened->gtid);
-      if (opened->why == "reset") why_gtid_is_unknown_ = excuses::lost_position.allowed_by;
+      if (opened->why == "reset")
+        why_gtid_is_unknown_ = Phrase::translatable(excuses::lost_position.allowed_by);
       if (opened->why == "start" && last != opened->gtid)
-        why_gtid_is_unknown_ = "a binary log that lost its last transactions in a crash";
+        why_gtid_is_unknown_ = Phrase("a binary log that lost its last transactions in a crash");
     }
   }
 
-  std::string why_position_is_gone(const std::string& reason) const {
+  Phrase why_position_is_gone(const std::string& reason) const {
     using namespace database::error_texts;
-    return std::string(has(reason, unknown_gtid) ? why_gtid_is_unknown_
-                                                 : excuses::lost_position.allowed_by);
+    return has(reason, unknown_gtid) ? why_gtid_is_unknown_
+                                     : Phrase::translatable(excuses::lost_position.allowed_by);
   }
 
   struct Stall {
@@ -227,7 +230,7 @@ class FailuresAreExplained : public SelectiveChecker {
     return {};
   }
 
-  void fail(const std::string& who, const std::string& reason, const sim::TraceEvent& event) {
+  void fail(const Phrase& who, const std::string& reason, const sim::TraceEvent& event) {
     auto& times = failures_[{who, reason}];
     if (times.count++ == 0) {
       times.first = event.at;
@@ -256,16 +259,16 @@ class FailuresAreExplained : public SelectiveChecker {
   bool has_struck_ = false;
   Instant healed_{};
   std::map<sim::NodeId, std::string> last_gtids_;
-  std::string_view why_gtid_is_unknown_ = "a server that lacks the connector's binlog position";
+  Phrase why_gtid_is_unknown_ = Phrase("a server that lacks the connector's binlog position");
   std::set<std::string> without_slot_;  // connectors
   std::set<std::string> wal_sources_;
   std::map<std::string, AllowedBy> causes_;  // of their failures, by reason
   bool was_disk_full_ = false;
   bool has_placeholders_ = false;
-  std::map<std::pair<std::string, std::string>, Times> failures_;  // by whom and why
-  std::map<std::string, std::string> failed_;                      // now, and why
-  std::map<std::string, Stall> without_tasks_;                     // now, by connector
-  std::vector<std::pair<std::string, Stall>> stalls_;              // that are over
+  std::map<std::pair<Phrase, std::string>, Times> failures_;  // by whom and why
+  std::map<std::string, std::string> failed_;                 // now, and why
+  std::map<std::string, Stall> without_tasks_;                // now, by connector
+  std::vector<std::pair<std::string, Stall>> stalls_;         // that are over
 };
 
 }  // namespace

@@ -11,7 +11,7 @@
 #include "scenarios/connect/checkers/checkers.h"
 #include "scenarios/connect/excuses.h"
 #include "scenarios/connect/views/skip_reasons.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -63,7 +63,7 @@ class NoSilentDrop : public SelectiveChecker {
     for (const auto& [reason, skips] : skips_)
       findings.breach({"C-INV-65",
                        main_harm_of(*skips.excuse),
-                       format("records are skipped: {}{}", reason.second, skips.example),
+                       Phrase("records are skipped: {}{}", reason.second, skips.example),
                        {skips.scopes.begin(), skips.scopes.end()},
                        skips.count,
                        {skips.first}},
@@ -72,7 +72,7 @@ class NoSilentDrop : public SelectiveChecker {
       const auto& [connector, partition, offset] = record;
       if (ending.healed && !has_trouble_) {
         return findings.violation("C-INV-65",
-                                  format("connector {} skipped offset {} of {} and did not write "
+                                  Phrase("connector {} skipped offset {} of {} and did not write "
                                          "it to the dead letter queue",
                                          connector, offset, partition),
                                   {letter.skipped});
@@ -80,7 +80,7 @@ class NoSilentDrop : public SelectiveChecker {
       findings.breach(
           {"C-INV-65",
            Harm::loss,
-           format("connector {} skipped records, and Kafka did not acknowledge their dead letters",
+           Phrase("connector {} skipped records, and Kafka did not acknowledge their dead letters",
                   connector),
            {report::topic_scope(topic_of(partition))},
            1,
@@ -90,14 +90,14 @@ class NoSilentDrop : public SelectiveChecker {
     if (!skips_.empty())
       findings.promise(
           "C-INV-65",
-          format("records were skipped only as configured; {} dead letters written", written_));
+          Phrase("records were skipped only as configured; {} dead letters written", written_));
   }
 
  private:
   struct Skips {
     std::int64_t count = 0;
     sim::EventId first;
-    std::string example;
+    Phrase example;
     const Excuse* excuse = nullptr;
     std::set<std::string> scopes;
   };
@@ -111,7 +111,7 @@ class NoSilentDrop : public SelectiveChecker {
   void judge(const Skipped& skipped, sim::EventId fact, Findings& findings) {
     if (!skipped.error.empty() && !tolerant_.contains(skipped.connector)) {
       return findings.violation(
-          "C-INV-65", format("connector {} skips a record although errors.tolerance=none: {}",
+          "C-INV-65", Phrase("connector {} skips a record although errors.tolerance=none: {}",
                              skipped.connector, skipped.error));
     }
     const auto excuse = excuse_for(skipped);
@@ -121,7 +121,7 @@ class NoSilentDrop : public SelectiveChecker {
       skips.scopes.insert(report::topic_scope(topic_of(skipped.partition)));
     if (skips.count++ > 0) return;
     skips.first = fact;
-    if (!skipped.error.empty()) skips.example = "; first error: " + skipped.error;
+    if (!skipped.error.empty()) skips.example = Phrase("; first error: {}", skipped.error);
   }
 
   // C-ERR-5.
@@ -133,7 +133,7 @@ class NoSilentDrop : public SelectiveChecker {
           partition != committed.partition || offset >= committed.offset)
         continue;
       return findings.violation("C-INV-21",
-                                format("connector {} commits offset {} of {}, but offset {} is in "
+                                Phrase("connector {} commits offset {} of {}, but offset {} is in "
                                        "neither the target table nor the dead letter queue",
                                        connector, committed.offset, partition, offset),
                                 {letter.skipped});

@@ -7,7 +7,7 @@
 
 #include "models/connect/facts.h"
 #include "scenarios/connect/checkers/checkers.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -41,8 +41,8 @@ class SourceOffsetsAreStored : public SelectiveChecker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    if (commits_ == 0) findings.unknown("no source offset was ever stored");
-    findings.promise("C-SRC-4", format("{} source offsets stored in time", commits_));
+    if (commits_ == 0) findings.unknown(Phrase("no source offset was ever stored"));
+    findings.promise("C-SRC-4", Phrase("{} source offsets stored in time", commits_));
   }
 
  private:
@@ -57,9 +57,9 @@ class SourceOffsetsAreStored : public SelectiveChecker {
       if (waiting.empty() || now - waiting.front().since <= within_) continue;
       const auto& first = waiting.front();
       return findings.violation("C-SRC-4",
-                                format("{}: Kafka acknowledged the record {} of {} more than {} "
+                                Phrase("{}: Kafka acknowledged the record {} of {} more than {} "
                                        "ago, but no offset has been stored for that table since",
-                                       source.first, first.offset, source.second, to_text(within_)),
+                                       source.first, first.offset, source.second, within_),
                                 {first.fact});
     }
   }

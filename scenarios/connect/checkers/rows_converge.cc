@@ -12,7 +12,7 @@
 #include "scenarios/database/excuses.h"
 #include "scenarios/database/views/table_place.h"
 #include "scenarios/database/views/vanished_clients.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kind_filter.h"
 #include "sim/trace/shared_view.h"
 
@@ -54,17 +54,17 @@ class RowsConverge : public Checker {
     if (const auto trouble = rows_->query_trouble(); !trouble.empty()) {
       return findings.doubt(
           report::DoubtKind::not_checked,
-          format("{} cannot be compared with the source's query: {}", route.to, trouble));
+          Phrase("{} cannot be compared with the source's query: {}", route.to, trouble));
     }
     if (rows_->source().empty()) {
       if (!is_asked_for_) return;
-      findings.unknown(format("{} never had any rows, so there is nothing to compare with {}",
+      findings.unknown(Phrase("{} never had any rows, so there is nothing to compare with {}",
                               route.from, route.to));
       return;
     }
     if (!rows_->is_keyed()) {
       findings.doubt(report::DoubtKind::not_checked,
-                     format("{} and {} have no common column {} to match their rows by", route.from,
+                     Phrase("{} and {} have no common column {} to match their rows by", route.from,
                             route.to, route.key));
       return;
     }
@@ -72,22 +72,23 @@ class RowsConverge : public Checker {
     const auto differences = ledger::differences_of(*rows_, copies);
     if (ending.healed) check_arrival(differences, findings);
     for (const auto& silence : evidence_.obstacles().ended_silences()) {
-      findings.breach({"C-INV-12", Harm::outage, silence.why + "; it had to be restarted", scopes(),
-                       1, silence.facts},
+      findings.breach({"C-INV-12", Harm::outage, Phrase("{}; it had to be restarted", silence.why),
+                       scopes(), 1, silence.facts},
                       {&excuses::no_socket_timeout});
     }
     for (const auto& client : vanished_clients_->ended())
-      findings.breach({"C-INV-12", Harm::outage, client.why + "; the session had to be killed",
-                       scopes(), 1, client.facts},
-                      {&excuses::vanished_client});
+      findings.breach(
+          {"C-INV-12", Harm::outage, Phrase("{}; the session had to be killed", client.why),
+           scopes(), 1, client.facts},
+          {&excuses::vanished_client});
     check_losses(differences, findings);
     for (const auto& [excuse, why, count, facts] : evidence_.duplicates(*rows_, differences))
-      findings.breach({"C-INV-61", Harm::duplicates, format("rows appear in {} {}", route.to, why),
+      findings.breach({"C-INV-61", Harm::duplicates, Phrase("rows appear in {} {}", route.to, why),
                        scopes(), count, facts},
                       {excuse});
     for (const auto& each : differences) check_version(each, findings);
     findings.promise("C-INV-63",
-                     format("{} rows of {} compared with {} rows of {}", rows_->source().size(),
+                     Phrase("{} rows of {} compared with {} rows of {}", rows_->source().size(),
                             route.from, rows_->target().size(), route.to));
   }
 
@@ -119,7 +120,7 @@ class RowsConverge : public Checker {
     for (const auto& limit : origin.limits) {
       findings.breach({"C-INV-18",
                        Harm::imprecision,
-                       format("from {} to {}, {}", route.from, route.to, limit.about),
+                       Phrase("from {} to {}, {}", route.from, route.to, limit.about),
                        scopes(),
                        1,
                        {row.fact}},
@@ -129,7 +130,7 @@ class RowsConverge : public Checker {
     if (const auto* conflict = rows_->latest_conflict(); conflict && conflict->fact == row.fact) {
       findings.breach({"C-INV-18",
                        Harm::loss,
-                       format("an upsert overwrote a different row of {}, because both rows have "
+                       Phrase("an upsert overwrote a different row of {}, because both rows have "
                               "the same value in a unique key",
                               route.to),
                        scopes(),
@@ -138,16 +139,16 @@ class RowsConverge : public Checker {
                       {&excuses::other_unique_key});
       return;
     }
-    findings.violation("C-INV-18", format("{} received a row that {} never held: {}{}", route.to,
+    findings.violation("C-INV-18", Phrase("{} received a row that {} never held: {}{}", route.to,
                                           route.from, row.image, versions_of(row.key)));
   }
 
   // What the row should have been, for people to compare.
-  std::string versions_of(const std::string& key) const {
+  Phrase versions_of(const std::string& key) const {
     const auto source = rows_->source().find(key);
     if (source == rows_->source().end() || source->second.versions.empty())
-      return format(" (the source has no row {}={})", rows_->route().key, key);
-    return format(" (the source has {})", source->second.versions.back());
+      return Phrase(" (the source has no row {}={})", rows_->route().key, key);
+    return Phrase(" (the source has {})", source->second.versions.back());
   }
 
   void check_arrival(const Differences& differences, Findings& findings) const {
@@ -160,7 +161,7 @@ class RowsConverge : public Checker {
     obstacle.facts.insert(obstacle.facts.begin(), rows_->source().at(first).fact);
     findings.violation(
         "C-INV-12",
-        format("{} row{} of {} never reached {}, starting with {}={}: {}", count,
+        Phrase("{} row{} of {} never reached {}, starting with {}={}: {}", count,
                count == 1 ? "" : "s", route.from, route.to, route.key, first, obstacle.why),
         std::move(obstacle.facts));
   }
@@ -175,14 +176,14 @@ class RowsConverge : public Checker {
     }
     for (const auto& [reason, loss] : by_reason)
       findings.breach({"C-INV-12", main_harm_of(*loss.entry),
-                       format("rows of {} never reach {}", route.from, route.to), scopes()},
+                       Phrase("rows of {} never reach {}", route.from, route.to), scopes()},
                       loss.grant());
     const bool has_stamps = rows_->mode().starts_with("timestamp");
     for (const auto& each : differences) {
       if (each.state != KeyState::missing || !rows_->source().at(each.key).is_missed()) continue;
       findings.breach({"C-INV-12",
                        Harm::loss,
-                       format("rows of {} were committed after a query had read past their {}, so "
+                       Phrase("rows of {} were committed after a query had read past their {}, so "
                               "they are never read",
                               route.from, has_stamps ? "timestamps" : "ids"),
                        scopes(),
@@ -202,7 +203,7 @@ class RowsConverge : public Checker {
     };
     if (each.state == KeyState::undeleted)
       stale({&excuses::unseen_delete,
-             format("rows deleted from {} stay in {}: a polling query cannot see deletes",
+             Phrase("rows deleted from {} stay in {}: a polling query cannot see deletes",
                     rows_->route().from, rows_->route().to)});
     // check_arrival() reports a version that can still arrive.
     const bool can_arrive = rows_->reads_updates() && !row.is_missed() && !row.is_overtaken();

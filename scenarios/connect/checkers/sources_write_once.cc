@@ -12,6 +12,7 @@
 #include "scenarios/connect/views/source_transactions.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -32,7 +33,7 @@ class SourcesWriteOnce : public Checker {
       for (const auto& record : commit.without_offset)
         findings.violation(
             "C-INV-86",
-            format("{} commits records of {} without their offset {}: a restart would repeat them",
+            Phrase("{} commits records of {} without their offset {}: a restart would repeat them",
                    record.connector, record.source_partition, record.source_offset),
             {record.read});
       for (const auto& record : commit.records) note(record, *commit.transaction, event.id);
@@ -46,7 +47,7 @@ class SourcesWriteOnce : public Checker {
         const auto grant = sources_->why_repeated(where.first, repeat);
         findings.breach({"C-INV-70",
                          report::Harm::duplicates,
-                         format("the exactly-once source {} committed records to {} twice",
+                         Phrase("the exactly-once source {} committed records to {} twice",
                                 where.first, where.second),
                          {report::topic_scope(where.second)},
                          1,
@@ -57,7 +58,7 @@ class SourcesWriteOnce : public Checker {
     }
     if (commits_ > 0)
       findings.promise("C-INV-70",
-                       format("{} source transactions and {} source offsets checked for repeats",
+                       Phrase("{} source transactions and {} source offsets checked for repeats",
                               commits_, first_.size()));
   }
 

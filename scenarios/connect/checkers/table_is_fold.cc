@@ -19,7 +19,7 @@
 #include "scenarios/connect/views/source_transactions.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "scenarios/kafka/views/topic_identity.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -78,7 +78,7 @@ class TableIsFold : public Checker {
         fold(key, record);
     }
     if (fold_.empty()) {
-      return findings.unknown(format(
+      return findings.unknown(Phrase(
           "no record of {} was acknowledged: there is nothing to compare with {}", topic_, table_));
     }
     const auto alive = std::count_if(fold_.begin(), fold_.end(),
@@ -88,15 +88,15 @@ class TableIsFold : public Checker {
     });
     if (rows != alive) {
       auto difference =
-          format("{} has {} rows, but {} keys of {} have a latest record that is not a tombstone",
+          Phrase("{} has {} rows, but {} keys of {} have a latest record that is not a tombstone",
                  table_, rows, alive, topic_);
       if (!ending.healed)
         return findings.doubt(report::DoubtKind::not_checked,
-                              std::move(difference) + ", and some faults have not healed");
+                              Phrase("{}, and some faults have not healed", std::move(difference)));
       tell(difference, std::abs(rows - alive), findings);
     }
     findings.promise("C-INV-60",
-                     format("{} rows of {} for {} keys of {}", rows, table_, fold_.size(), topic_));
+                     Phrase("{} rows of {} for {} keys of {}", rows, table_, fold_.size(), topic_));
   }
 
  private:
@@ -161,7 +161,7 @@ class TableIsFold : public Checker {
     for (const auto& [partition, records] : puts->second) belated_ += records;
   }
 
-  void tell(const std::string& difference, std::int64_t count, Findings& findings) const {
+  void tell(const Phrase& difference, std::int64_t count, Findings& findings) const {
     std::int64_t lost = 0;
     const CleanHistory::Excuse* excuse = nullptr;
     for (const auto& [key, last] : fold_) {
@@ -183,14 +183,15 @@ class TableIsFold : public Checker {
     } else if (overlap_ && count <= lost + belated_) {
       findings.breach({"C-INV-60",
                        Harm::staleness,
-                       difference + ": a cancelled task kept running alongside its replacement and "
-                                    "may have overwritten newer records",
+                       Phrase("{}: a cancelled task kept running alongside its replacement and may "
+                              "have overwritten newer records",
+                              difference),
                        {report::topic_scope(topic_), report::table_scope(table_)},
                        1,
                        {*overlap_}},
                       {&excuses::zombie_sink});
     } else if (const auto obstacle = obstacles_->of_sink(topic_)) {
-      findings.violation("C-INV-60", format("{}: {}", difference, obstacle->why), obstacle->facts);
+      findings.violation("C-INV-60", Phrase("{}: {}", difference, obstacle->why), obstacle->facts);
     } else {
       findings.violation("C-INV-60", difference);
     }

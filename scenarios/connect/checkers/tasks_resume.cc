@@ -25,6 +25,7 @@
 #include "scenarios/kafka/views/clean_history.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 #include "sim/trace/kind_filter.h"
 
@@ -56,7 +57,7 @@ class TasksResumeFromOffsets : public Checker {
     if (starts_ > 0)
       findings.promise(
           "C-INV-26",
-          format("{} starts of source tasks, each from the last stored offset", starts_));
+          Phrase("{} starts of source tasks, each from the last stored offset", starts_));
   }
 
  private:
@@ -177,7 +178,7 @@ class TasksResumeFromOffsets : public Checker {
       const auto next = history_->transactions().next_visible(configs_partition_,
                                                               workers_[event.node].next_config);
       if (is_distributed_ && unread && next <= *unread && is_reliable(configs_partition_))
-        findings.violation("C-INV-26", format("{} starts without having read offset {} of {}",
+        findings.violation("C-INV-26", Phrase("{} starts without having read offset {} of {}",
                                               event.node_name, *unread, configs_partition_));
     } else if (const auto* configured = event.as<connect::ConnectorConfigured>()) {
       auto config = configured->config;
@@ -241,7 +242,7 @@ class TasksResumeFromOffsets : public Checker {
     if (writes == source.offsets.end())
       return findings.violation(
           "C-INV-26",
-          format("{} treats the offset {} of {} as stored, but {} does not have it", fact.connector,
+          Phrase("{} treats the offset {} of {} as stored, but {} does not have it", fact.connector,
                  fact.source_offset, fact.source_partition, offsets_topic_));
     // A deposed leader that has not noticed serves an older end of the topic.
     if (writes->second.first > source.confirmed.number &&
@@ -262,7 +263,7 @@ class TasksResumeFromOffsets : public Checker {
     }
     findings.violation(
         "C-INV-26",
-        format("{} {}, but its stored offset for {} is {}", connector, what, partition,
+        Phrase("{} {}, but its stored offset for {} is {}", connector, what, partition,
                confirmed.offset),
         confirmed.number > 0 ? std::vector{confirmed.fact} : std::vector<sim::EventId>{});
   }
@@ -293,7 +294,7 @@ class TasksResumeFromOffsets : public Checker {
     const auto bound = start->bounds.extract(fact.table);
     if (bound && fact.mode == "incrementing" && bound.mapped() != fact.after)
       findings.violation("C-INV-26",
-                         format("{} queries {} for ids above {}, but its stored offset is {}",
+                         Phrase("{} queries {} for ids above {}, but its stored offset is {}",
                                 fact.connector, fact.table, fact.after, bound.mapped()));
   }
 
@@ -314,10 +315,10 @@ class TasksResumeFromOffsets : public Checker {
     const auto& connector = connectors_[fact.connector];
     if (connector.reads_wal) return;
     const database::BinlogPosition position{fact.file, fact.position};
-    const auto what = format("streams from {}:{} {} a snapshot", fact.file, fact.position,
+    const auto what = Phrase("streams from {}:{} {} a snapshot", fact.file, fact.position,
                              start.snapshot ? "after" : "without");
     if (start.snapshot && *start.snapshot != position)
-      return findings.violation("C-INV-26", format("{} {} at {}:{}", fact.connector, what,
+      return findings.violation("C-INV-26", Phrase("{} {} at {}:{}", fact.connector, what,
                                                    start.snapshot->file, start.snapshot->offset));
     if (connector.prefixes.size() != 1 || connector.snapshot_modes.size() != 1 ||
         connector.sources.size() != 1)

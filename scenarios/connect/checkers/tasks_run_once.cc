@@ -6,7 +6,7 @@
 #include "scenarios/connect/checkers/checkers.h"
 #include "scenarios/connect/views/worker_shares.h"
 #include "sim/base/contains.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -24,7 +24,7 @@ class TasksRunOnce : public Checker {
   void at_end(const Ending&, Findings& findings) override {
     findings.promise(
         "C-INV-40",
-        format("{} worker assignments, with no worker running an unassigned task", rounds_));
+        Phrase("{} worker assignments, with no worker running an unassigned task", rounds_));
   }
 
  private:
@@ -37,12 +37,12 @@ class TasksRunOnce : public Checker {
       if (lost && start < lost.mapped()) {
         findings.violation(
             "C-INV-40",
-            format("{} kept running task {} while it had no coordinator", event.node_name, task),
+            Phrase("{} kept running task {} while it had no coordinator", event.node_name, task),
             {start, lost.mapped()});
       } else if (!contains(joined.tasks, task)) {
         findings.violation(
             "C-INV-40",
-            format("{} runs task {}, which is not assigned to it", event.node_name, task), {start});
+            Phrase("{} runs task {}, which is not assigned to it", event.node_name, task), {start});
       }
     }
   }

@@ -5,6 +5,7 @@
 #include "scenarios/connect/ledger/capture_flow.h"
 #include "scenarios/connect/views/row_images.h"
 #include "scenarios/database/excuses.h"
+#include "sim/base/phrase.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
 
@@ -29,11 +30,11 @@ bool has_half_a_change(const TableReads& table, std::int64_t commit) {
 }  // namespace
 
 Outcome Capture::why_stored_twice(const std::vector<const RowRead*>& reads) const {
-  const auto twice = [&reads](AllowedBy allowed_by, std::string why) {
+  const auto twice = [&reads](AllowedBy allowed_by, Phrase why) {
     return Outcome{Column::duplicated, std::move(allowed_by), std::move(why), reads.back()->fact};
   };
   if (!source_->cdc && source_->setting("mode") == "bulk")
-    return twice(excuses::bulk_mode, "every poll reads the whole table");
+    return twice(excuses::bulk_mode, Phrase("every poll reads the whole table"));
   const auto is_queried = [](const RowRead* read) {
     return !read->is_streamed || read->is_in_incremental_snapshot;
   };
@@ -42,37 +43,36 @@ Outcome Capture::why_stored_twice(const std::vector<const RowRead*>& reads) cons
                              (reads.front()->fact < source_->signalled ||
                               reads.back()->commit <= source_->signalled_commit);
   if (source_->cdc && (std::ranges::any_of(reads, is_queried) || was_signalled))
-    return twice(
-        causes::snapshot,
-        "a snapshot read rows that had already been captured, or that were also streamed after it");
+    return twice(causes::snapshot, Phrase("a snapshot read rows that had already been captured, or "
+                                          "that were also streamed after it"));
   if (table_ == connect::own_query)
-    return twice(polling_mode_of(*source_), "the connector's queries returned them again");
+    return twice(polling_mode_of(*source_), Phrase("the connector's queries returned them again"));
   // These explain only what no restart of the connector does.
-  const auto by_database = [&](std::string otherwise) {
+  const auto by_database = [&](Phrase otherwise) {
     if (const auto& loss = source_->server->last_loss(); loss && reads.front()->fact < loss->fact)
       return twice(loss->allowed_by, loss->why);
     if (source_->server->history(table_).was_redefined)
       return twice(causes::altered_table,
-                   "the connector read them again after the table was altered");
+                   Phrase("the connector read them again after the table was altered"));
     return twice(causes::none, std::move(otherwise));
   };
   if (const auto* transactions = source_->transactions) {
     if (transactions->was_rewound(source_->placed.name, reads.front()->fact))
-      return twice(causes::changed_offsets, "the connector read them again");
+      return twice(causes::changed_offsets, Phrase("the connector read them again"));
     if (source_->lives > 1 && source_->setting("mode") == "timestamp")
       return twice(causes::timestamp_mode,
-                   "a transaction ended between rows with the same timestamp");
+                   Phrase("a transaction ended between rows with the same timestamp"));
     const auto grant = transactions->why_repeated(source_->placed.name);
     return grant ? twice(*grant.excuse, grant.why)
-                 : by_database("the exactly-once source committed them twice");
+                 : by_database(Phrase("the exactly-once source committed them twice"));
   }
   if (source_->has_ignored_offset)
-    return twice(causes::none, "a task started before the source offset that was stored");
+    return twice(causes::none, Phrase("a task started before the source offset that was stored"));
   if (reads.front()->life != reads.back()->life || source_->may_overlap) {
     return twice(causes::at_least_once_offsets,
-                 "after a restart the connector read again from its last stored offset");
+                 Phrase("after a restart the connector read again from its last stored offset"));
   }
-  return by_database("the connector read them again without a restart");
+  return by_database(Phrase("the connector read them again without a restart"));
 }
 
 Outcome Capture::why_not_polled(const std::string& key, const KeyHistory& row,
@@ -85,22 +85,22 @@ Outcome Capture::why_not_polled(const std::string& key, const KeyHistory& row,
   }
   if (was_read && mode == "incrementing" && change.kind == KeyChange::Kind::insert) {
     const bool is_given = !source_->server->history(table_).has_counter_gone_back;
-    return {
-        Column::stale, is_given ? excuses::unseen_update : causes::none,
-        format("{} the ids of deleted rows, which the polling query had passed",
-               is_given ? "they were inserted with" : "after a restart AUTO_INCREMENT gave them"),
-        change.fact};
+    return {Column::stale, is_given ? excuses::unseen_update : causes::none,
+            Phrase("{} the ids of deleted rows, which the polling query had passed",
+                   is_given ? Phrase("they were inserted with")
+                            : Phrase("after a restart AUTO_INCREMENT gave them")),
+            change.fact};
   }
   if (was_read && mode == "incrementing")
-    return {Column::stale, excuses::unseen_update, "the polling query cannot see updates",
+    return {Column::stale, excuses::unseen_update, Phrase("the polling query cannot see updates"),
             change.fact};
   if (source_->outside && end_->has_settled && change.commit <= source_->reached)
-    return {Column::lost, causes::none, "the source sent later changes, and never these",
+    return {Column::lost, causes::none, Phrase("the source sent later changes, and never these"),
             change.fact};
   if (source_->outside || !end_->has_settled || !is_behind_queries(key)) return waiting();
   return {was_read ? Column::stale : Column::lost, polling_mode_of(*source_),
-          format("they were committed after a query had read past their {}",
-                 mode == "incrementing" ? "ids" : "timestamps, or have none"),
+          Phrase("they were committed after a query had read past their {}",
+                 mode == "incrementing" ? "ids" : Phrase("timestamps, or have none")),
           change.fact};
 }
 
@@ -131,7 +131,7 @@ Outcome Capture::why_not_streamed(const std::string& key, std::size_t at, bool w
   const auto& settings = *source_->cdc;
   const auto& server = *source_->server;
   const bool is_last = at + 1 == row.changes.size();
-  const auto missed = [&](AllowedBy allowed_by, std::string why) {
+  const auto missed = [&](AllowedBy allowed_by, Phrase why) {
     return Outcome{change.removes() || (was_read && is_last) ? Column::stale : Column::lost,
                    std::move(allowed_by), std::move(why), change.fact};
   };
@@ -141,21 +141,22 @@ Outcome Capture::why_not_streamed(const std::string& key, std::size_t at, bool w
   const AllowedBy by_mode(causes::snapshot_mode, "snapshot.mode=" + mode);
   if (is_initial && (!is_last || (change.removes() && !was_read))) return replaced();
   if (is_initial && !mode.starts_with("initial") && mode != "always" && mode != "when_needed")
-    return {Column::removed, by_mode, "they were written before the connector started"};
+    return {Column::removed, by_mode, Phrase("they were written before the connector started")};
   if (!is_initial && !snapshots.empty() && mode == "initial_only")
-    return {Column::removed, by_mode, "they were written after the snapshot"};
+    return {Column::removed, by_mode, Phrase("they were written after the snapshot")};
   if (change.kind == KeyChange::Kind::truncate)
     return missed(causes::emptied_table, server.is_postgres()
-                                             ? "the WAL has no row events for it"
-                                             : "the binary log has no row events for it");
+                                             ? Phrase("the WAL has no row events for it")
+                                             : Phrase("the binary log has no row events for it"));
   if (is_skipped_by(settings, change))
-    return {Column::removed, causes::skipped_operations, "the connector skips such changes"};
+    return {Column::removed, causes::skipped_operations,
+            Phrase("the connector skips such changes")};
   if (!is_initial && change.commit > 0 && server.has_binary_log() &&
       !server.is_logged(table_, change.commit)) {
     const bool was_replicated = server.is_replica() && !server.bypassed_log(change.commit) &&
                                 !server.position_of(change.commit);
     return missed(was_replicated ? causes::unlogged_updates : causes::unlogged_rows,
-                  "the binary log has no row events for them");
+                  Phrase("the binary log has no row events for them"));
   }
   // A connector whose position is gone never gets to the later changes either.
   if (!end_->has_settled || (change.commit > source_->reached && !source_->is_refused))
@@ -168,13 +169,14 @@ Outcome Capture::why_not_streamed(const std::string& key, std::size_t at, bool w
     if (damage != nullptr && (!source_->was_purged || damage->allowed_by.is(causes::reset_log) ||
                               damage->allowed_by.is(causes::lost_disk)))
       return missed(damage->allowed_by,
-                    format("{}, and with it the connector's position", damage->why));
+                    Phrase("{}, and with it the connector's position", damage->why));
     const bool is_other_log = !source_->was_purged && source_->moved != sim::EventId();
     return missed(is_other_log ? causes::failover : excuses::purged_binary_log, source_->refusal);
   }
   if (change.fact < source_->moved && !had_passed_on_former_server(key, at))
-    return missed(causes::failover,
-                  "the connector resumed at a different position in the new server's binary log");
+    return missed(
+        causes::failover,
+        Phrase("the connector resumed at a different position in the new server's binary log"));
   if (const auto* damage = server.log_damage(change); damage && !had_passed(change, damage->fact))
     return missed(damage->allowed_by, damage->why);
   const bool belongs_in_snapshot = mode == "initial" && is_last && !change.removes();
@@ -183,7 +185,8 @@ Outcome Capture::why_not_streamed(const std::string& key, std::size_t at, bool w
       !belongs_in_snapshot)
     return missed(
         mode == "initial" ? causes::repeated_snapshot : by_mode,
-        "Debezium took a new snapshot after a restart, and never sent the changes in between");
+        Phrase(
+            "Debezium took a new snapshot after a restart, and never sent the changes in between"));
   auto [allowed_by, why] = why_passed(change);
   return missed(std::move(allowed_by), std::move(why));
 }
@@ -221,19 +224,18 @@ bool Capture::was_excluded_before(const KeyChange& change) const {
   });
 }
 
-std::pair<AllowedBy, std::string> Capture::why_passed(const KeyChange& change) const {
+std::pair<AllowedBy, Phrase> Capture::why_passed(const KeyChange& change) const {
   const auto* transactions = source_->transactions;
   if (const auto torn =
           transactions == nullptr ? Grant{} : transactions->why_torn(source_->placed.name))
     return {*torn.excuse, torn.why};
   if (was_excluded_before(change))
-    return {causes::reconfiguration, "the connector was already past them"};
+    return {causes::reconfiguration, Phrase("the connector was already past them")};
   if (change.kind == KeyChange::Kind::insert && source_->lives > 1 && reads_ != nullptr &&
       has_half_a_change(*reads_, change.commit))
-    return {
-        excuses::half_a_change,
-        "the task stored the offset of a key change before Kafka had the record with the new key"};
-  return {causes::none, "the connector read past them without producing them"};
+    return {excuses::half_a_change, Phrase("the task stored the offset of a key change before "
+                                           "Kafka had the record with the new key")};
+  return {causes::none, Phrase("the connector read past them without producing them")};
 }
 
 // A torn transaction may have committed the source offset of a record that no broker has stored.

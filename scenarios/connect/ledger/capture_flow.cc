@@ -5,6 +5,7 @@
 #include "scenarios/common/database_users.h"
 #include "scenarios/connect/excuses.h"
 #include "scenarios/connect/ledger/query_answer.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario::ledger {
@@ -24,7 +25,7 @@ std::optional<std::size_t> change_seen(const KeyHistory& row, std::int64_t commi
 }  // namespace
 
 Outcome Capture::replaced() {
-  return {Column::removed, causes::newer_value, "the row changed again before it was read"};
+  return {Column::removed, causes::newer_value, Phrase("the row changed again before it was read")};
 }
 
 Capture::Capture(const Connector& source, std::string table, const EndState& end)
@@ -34,26 +35,26 @@ Capture::Capture(const Connector& source, std::string table, const EndState& end
   if (const auto reads = source.tables.find(table_); reads != source.tables.end())
     reads_ = &reads->second;
   if (!source.server->is_up()) {
-    trouble_ = source.server->name() + " is down";
+    trouble_ = Phrase("{} is down", source.server->name());
   } else if (table_ == connect::own_query && source.server->is_postgres()) {
-    trouble_ = "the result of a source's query is not computed for PostgreSQL";
+    trouble_ = Phrase("the result of a source's query is not computed for PostgreSQL");
   } else if (table_ == connect::own_query) {
     answer_query();
   } else if (auto contents = source.server->contents(table_)) {
     contents_ = std::move(*contents);
     key_columns_ = source.server->key_columns(table_);
-    if (key_columns_.empty()) trouble_ = table_ + " has no primary key";
+    if (key_columns_.empty()) trouble_ = Phrase("{} has no primary key", table_);
   } else {
-    trouble_ = table_ + " is a view, or was dropped";
+    trouble_ = Phrase("{} is a view, or was dropped", table_);
   }
   // A record prints such a key otherwise than the server does.
   const auto is_unknown = [this](const auto& read) { return !keys().contains(read.first); };
   if (trouble_.empty() && !source.cdc && table_ != connect::own_query && reads_ != nullptr &&
       std::ranges::any_of(reads_->keys, is_unknown))
-    trouble_ = format("the primary key of {} cannot be recognized in its records", table_);
+    trouble_ = Phrase("the primary key of {} cannot be recognized in its records", table_);
 }
 
-std::string Capture::why_inexact() const {
+Phrase Capture::why_inexact() const {
   const auto& outside = source_->outside;
   return outside && outside->inexact_tables.contains(table_) ? outside->inexact_tables.at(table_)
                                                              : "";
@@ -200,17 +201,19 @@ Outcome Capture::outcome_of_reads(const KeyChange& change,
 
 Outcome Capture::waiting() const {
   const auto obstacle = end_->obstacle_of(*source_);
-  return pending(obstacle.empty() ? source_->placed.name + " has not produced them yet" : obstacle,
+  return pending(obstacle.empty() ? Phrase("{} has not produced them yet", source_->placed.name)
+                                  : Phrase(obstacle),
                  &source_->title);
 }
 
 report::Flow Capture::flow(bool is_compared) const {
   const bool is_query = table_ == connect::own_query;
-  report::Flow flow{.kind = report::PipelineStage::capture,
-                    .from = is_query ? "query of " + source_->placed.name : "table " + name(),
-                    .to = topic_ ? "topic " + *topic_ : "topics of " + source_->placed.name,
-                    .unit = "committed row change",
-                    .not_checked = trouble_.empty() ? why_inexact() : trouble_};
+  report::Flow flow{
+      .kind = report::PipelineStage::capture,
+      .from = is_query ? Phrase("query of {}", source_->placed.name) : Phrase("table {}", name()),
+      .to = topic_ ? Phrase("topic {}", *topic_) : Phrase("topics of {}", source_->placed.name),
+      .unit = "committed row change",
+      .not_checked = trouble_.empty() ? why_inexact() : trouble_};
   if (!is_query) flow.scopes.push_back(report::table_scope(name()));
   if (topic_) flow.scopes.push_back(report::topic_scope(*topic_));
   if (!flow.not_checked.empty()) return flow;

@@ -10,6 +10,7 @@
 #include "scenarios/common/cause.h"
 #include "scenarios/connect/excuses.h"
 #include "scenarios/connect/ledger/connectors.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 struct WalChange;
@@ -38,9 +39,9 @@ class Capture {
   /// The topic before the source's transformations.
   const std::string& first_topic() const { return first_topic_; }
   /// Why the rows cannot be followed; empty where they can.
-  const std::string& trouble() const { return trouble_; }
+  const Phrase& trouble() const { return trouble_; }
   /// Why only the last version of each row can be followed; empty if every change can.
-  std::string why_inexact() const;
+  Phrase why_inexact() const;
   const TableContents& contents() const { return contents_; }
   const std::vector<std::string>& key_columns() const { return key_columns_; }
   /// Every key that the table has or had.
@@ -73,7 +74,7 @@ class Capture {
   bool was_excluded_before(const KeyChange& change) const;
   Outcome why_unsent(const RowRead& read) const;
   Outcome waiting() const;
-  std::pair<AllowedBy, std::string> why_passed(const KeyChange& change) const;
+  std::pair<AllowedBy, Phrase> why_passed(const KeyChange& change) const;
   static Outcome replaced();
 
   // In wal_outcomes.cc.
@@ -96,14 +97,15 @@ class Capture {
   const TableReads* reads_ = nullptr;
   std::optional<std::string> topic_;
   std::string first_topic_;
-  std::string trouble_;
+  Phrase trouble_;
   TableContents contents_;
   std::vector<std::string> key_columns_;
   CachedMap<std::string, KeyHistory> query_keys_;
 };
 
 inline Outcome unseen_delete(sim::EventId fact) {
-  return {Column::stale, causes::polling_source, "a polling query cannot see deletes", fact};
+  return {Column::stale, causes::polling_source, Phrase("a polling query cannot see deletes"),
+          fact};
 }
 
 /// The `mode` of a polling source as a cause.

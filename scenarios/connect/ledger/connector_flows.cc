@@ -7,7 +7,7 @@
 #include "models/connect/generic_sink/sink_delivery.h"
 #include "reports/stored_names.h"
 #include "sim/base/contains.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 
@@ -77,14 +77,14 @@ std::vector<report::Flow> ConnectorFlows::flows(std::set<std::string>& absorbed)
   return flows;
 }
 
-std::string obstacle_of(const Connector& connector, const Obstacles& obstacles) {
+Phrase obstacle_of(const Connector& connector, const Obstacles& obstacles) {
   const auto& name = connector.placed.name;
   if (connector.outside) return {};
-  if (connector.is_removed) return format("connector {} was deleted", name);
-  if (connector.is_at_rest) return format("connector {} is paused or stopped", name);
+  if (connector.is_removed) return Phrase("connector {} was deleted", name);
+  if (connector.is_at_rest) return Phrase("connector {} is paused or stopped", name);
   if (!connector.refusal.empty()) return connector.refusal;
   const auto obstacle = obstacles.of_named(name);
-  return obstacle ? obstacle->why : std::string();
+  return obstacle ? obstacle->why : Phrase();
 }
 
 std::vector<report::Flow> idle_flows(const Connectors& connectors, const Topics& topics,
@@ -99,28 +99,29 @@ std::vector<report::Flow> idle_flows(const Connectors& connectors, const Topics&
     if (placed.is_generic_sink() && !contains(planned, name))
       flows.push_back({.kind = report::PipelineStage::sink,
                        .from = report::sink_link(name),
-                       .to = "its target",
+                       .to = Phrase("its target"),
                        .not_checked = connect::delivery_of(placed.config).text()});
     if (connector.is_removed) continue;
     if (!placed.is_source() && std::ranges::none_of(topics.partitions(), is_read)) {
-      flows.push_back({.kind = report::PipelineStage::sink,
-                       .from = "topics " + placed.value("topics") + placed.value("topics.regex"),
-                       .to = report::sink_link(name),
-                       .not_checked = "no matching topic has a record"});
+      flows.push_back(
+          {.kind = report::PipelineStage::sink,
+           .from = Phrase("topics {}{}", placed.value("topics"), placed.value("topics.regex")),
+           .to = report::sink_link(name),
+           .not_checked = Phrase("no matching topic has a record")});
     } else if (placed.is_source() && connector.server != nullptr && tables_of(connector).empty()) {
       // All filters: a correct table.include.list matches nothing beside a wrong database list.
-      std::string wanted;
+      Phrase wanted;
       for (const auto& [key, value] : placed.config) {
         const bool has_scope =
             key.starts_with("database.") || key.starts_with("schema.") || key.starts_with("table.");
         if (has_scope && key.ends_with("list") && !value.empty())
-          wanted += format("{}{}={}", wanted.empty() ? "" : " and ", key, value);
+          wanted += Phrase("{}{}={}", wanted.empty() ? "" : Phrase(" and "), key, value);
       }
       flows.push_back({.kind = report::PipelineStage::capture,
                        .from = report::source_link(name),
-                       .to = "its topics",
-                       .not_checked = format("the source {} captures no table{}", name,
-                                             wanted.empty() ? "" : " with " + wanted)});
+                       .to = Phrase("its topics"),
+                       .not_checked = Phrase("the source {} captures no table{}", name,
+                                             wanted.empty() ? "" : Phrase(" with {}", wanted))});
     }
   }
   return flows;

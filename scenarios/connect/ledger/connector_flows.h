@@ -8,6 +8,7 @@
 
 #include "scenarios/connect/ledger/copy_flow.h"
 #include "scenarios/connect/views/obstacles.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 
@@ -51,7 +52,7 @@ struct ConnectorFlowsLink {
 };
 
 /// Why the connector does not get on; empty where nothing is known.
-std::string obstacle_of(const Connector& connector, const Obstacles& obstacles);
+Phrase obstacle_of(const Connector& connector, const Obstacles& obstacles);
 
 /// Sources without a table and sinks without a record, as flows that are not checked. `planned` are
 /// the names of the scenario's own connectors.

@@ -13,6 +13,7 @@
 #include "scenarios/connect/plan/pipeline.h"
 #include "scenarios/connect/views/wal_capture.h"
 #include "sim/base/ascii.h"
+#include "sim/base/phrase.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"
@@ -25,19 +26,19 @@ Outcome outcome_of_skip(const Skipped& skipped, const Connector* connector, sim:
   if (skipped.error.empty() && skipped.stage == "TASK_PUT")
     return {Column::stale,
             {excuses::dropped_delete, skipped.by},
-            format("{} ignores tombstones, so deleted keys stay in its target", skipped.connector),
+            Phrase("{} ignores tombstones, so deleted keys stay in its target", skipped.connector),
             fact};
   if (skipped.error.empty()) {
     return {Column::removed,
             {std::is_same_v<Skipped, connect::SinkRecordSkipped> ? excuses::sink_filter
                                                                  : excuses::source_filter,
              "transforms." + skipped.by},
-            format("the transformation {} of {} drops them", skipped.by, skipped.connector),
+            Phrase("the transformation {} of {} drops them", skipped.by, skipped.connector),
             fact};
   }
   const bool is_tolerated = connector == nullptr || connector->setting("errors.tolerance") == "all";
   return {Column::lost, is_tolerated ? excuses::tolerated_error : causes::none,
-          format("they fail in {}, and {} skips them", skipped.by.substr(skipped.by.rfind('.') + 1),
+          Phrase("they fail in {}, and {} skips them", skipped.by.substr(skipped.by.rfind('.') + 1),
                  skipped.connector),
           fact};
 }
@@ -269,7 +270,7 @@ void Connectors::on_sink_fact(const sim::TraceEvent& event) {
       open_letters_[{skipped->connector, skipped->partition, skipped->offset}] = {event.node,
                                                                                   outcome};
       outcome.allowed_by = {};
-      outcome.why += ", but writes nothing to its dead letter queue";
+      outcome.why += Phrase(", but writes nothing to its dead letter queue");
     }
     visit(*skipped, [&](TopicReader& reader, Records records) {
       reader.drop(records, skipped->offset, outcome);
@@ -283,7 +284,7 @@ void Connectors::on_sink_fact(const sim::TraceEvent& event) {
     visit(*letter, [&](TopicReader& reader, Records records) {
       reader.drop(records, letter->offset,
                   {Column::removed, excuses::dead_letter,
-                   format("they are stored in the dead letter queue {}", letter->topic), event.id});
+                   Phrase("they are stored in the dead letter queue {}", letter->topic), event.id});
     });
   } else if (const auto* other = event.as<connect::OtherRowChanged>()) {
     if (auto* sink = find(other->connector)) sink->tables_with_other_keys.insert(other->table);
@@ -292,7 +293,7 @@ void Connectors::on_sink_fact(const sim::TraceEvent& event) {
 
 void Connectors::lose_letter(const Letter& letter, Outcome why) {
   const auto& [connector, partition, offset] = letter;
-  why.why += "; the write to the dead letter queue did not succeed";
+  why.why += Phrase("; the write to the dead letter queue did not succeed");
   if (const auto* sink = find(connector))
     readers_.visit(sink->group(), partition,
                    [&, at = offset](TopicReader& reader, const PartitionRecords& records) {
@@ -328,7 +329,7 @@ void Connectors::on_other_fact(const sim::TraceEvent& event) {
           asked->refusal.find(database::error_texts::purged_file) != std::string::npos ||
           asked->refusal.find(database::error_texts::purged_gtid) != std::string::npos;
       source.refusal =
-          format("the binary log of {} does not contain {}", event.node_name, asked->from);
+          Phrase("the binary log of {} does not contain {}", event.node_name, asked->from);
     }
   } else if (const auto* recovered = event.as<database::Recovered>()) {
     const auto last = recovered->last_commit.value();

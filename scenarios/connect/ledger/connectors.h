@@ -22,6 +22,7 @@
 #include "scenarios/kafka/ledger/readers.h"
 #include "sim/base/cached_map.h"
 #include "sim/base/index.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kind_filter.h"
 
 namespace logquake::scenario::ledger {
@@ -64,7 +65,7 @@ struct OutsideView {
   std::function<bool(const RowRead&)> may_have_put_again{};
   /// Tables whose records do not name their changes, with the reason. Their reads only tell the last
   /// version of a row from older ones.
-  std::map<std::string, std::string> inexact_tables{};
+  std::map<std::string, Phrase> inexact_tables{};
 };
 
 struct Connector {
@@ -97,7 +98,7 @@ struct Connector {
   std::int64_t reached_on_former = 0;
   bool has_committed = false;  // a transaction
   bool was_purged = false;     // by the error of the refusal
-  std::string refusal;         // of its request for the binary log
+  Phrase refusal;              // of its request for the binary log
   bool is_refused = false;     // and no later request has succeeded
   sim::EventId first_refused{};
   sim::EventId refused{};  // the last time

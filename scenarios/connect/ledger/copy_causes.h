@@ -8,6 +8,7 @@
 #include "scenarios/common/database_users.h"
 #include "scenarios/connect/ledger/copy_flow.h"
 #include "scenarios/connect/ledger/overwrites.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 
@@ -32,7 +33,7 @@ class CopyCauses {
   bool has_late_record(const RowRead& newest) const;
   const Overwrites& overwrites() const;
   bool has_earlier_copy(const std::string& key) const;
-  std::string not_written() const;
+  Phrase not_written() const;
 
   const CopyRoute& route_;
   const EndState& end_;

@@ -16,6 +16,7 @@
 #include "scenarios/connect/views/wal_capture.h"
 #include "scenarios/kafka/excuses.h"
 #include "sim/base/contains.h"
+#include "sim/base/phrase.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
 
@@ -63,32 +64,33 @@ bool is_comparable_after_cdc(const std::string& table, const database::Column& c
 }
 
 /// Why the sink does not get the rows of the source; empty if it does.
-std::string why_no_rows(const PlacedConnector& source, const PlacedConnector& sink) {
+Phrase why_no_rows(const PlacedConnector& source, const PlacedConnector& sink) {
   bool is_unwrapped = !source.is_log_based() || sink.is_cdc_sink();
   for (const auto* connector : {&source, &sink}) {
     for (const auto& alias : list_value(connector->value("transforms"))) {
       const auto type = connector->value(format("transforms.{}.type", alias));
       is_unwrapped = is_unwrapped || type.ends_with("ExtractNewRecordState");
       if (type.ends_with("EventRouter") || type.ends_with("Flatten$Value"))
-        return format("the transformation {} of {} changes the structure of the records", alias,
+        return Phrase("the transformation {} of {} changes the structure of the records", alias,
                       connector->name);
     }
   }
   if (!is_unwrapped)
-    return "the sink receives Debezium envelopes, because neither connector uses "
-           "ExtractNewRecordState";
+    return Phrase(
+        "the sink receives Debezium envelopes, because neither connector uses "
+        "ExtractNewRecordState");
   return {};
 }
 
 /// Finds the source key of each row of the target. Returns why it cannot, or an empty text.
-std::string index_copies(const TableComparison& tables, const TableContents& target,
-                         const std::vector<std::string>& key_columns, CopiesByKey& copies) {
+Phrase index_copies(const TableComparison& tables, const TableContents& target,
+                    const std::vector<std::string>& key_columns, CopiesByKey& copies) {
   for (const auto& [own_key, row] : target.rows) {
     const auto* flag = find_column(row, "__deleted");  // delete.handling.mode=rewrite
     if (flag != nullptr && (flag->value == "true" || flag->value == "1")) continue;
     const auto key = tables.key_of(row, key_columns, true);
     if (!key)
-      return format("the key column {} is missing from {}, or is changed on the way there",
+      return Phrase("the key column {} is missing from {}, or is changed on the way there",
                     key.error().message, tables.route.to);
     copies[*key].push_back({&own_key, &row});
   }
@@ -114,9 +116,9 @@ class Comparison {
   ComparedTables result() && {
     report::Flow flow{
         .kind = report::PipelineStage::copy,
-        .from = capture_.table() == connect::own_query ? "query of " + source_.placed.name
-                                                       : "table " + capture_.name(),
-        .to = "table " + route_.table,
+        .from = capture_.table() == connect::own_query ? Phrase("query of {}", source_.placed.name)
+                                                       : Phrase("table {}", capture_.name()),
+        .to = Phrase("table {}", route_.table),
         .unit = "row",
         .scopes = {report::table_scope(capture_.name()), report::table_scope(route_.table)},
         .not_checked = prepare()};
@@ -141,22 +143,22 @@ class Comparison {
 
  private:
   /// Why the tables cannot be compared; empty where they can.
-  std::string prepare() {
+  Phrase prepare() {
     if (!capture_.trouble().empty()) return capture_.trouble();
     if (sink_.server == nullptr || !sink_.server->is_up())
-      return format("the database of {} is down or unknown", sink_.placed.name);
+      return Phrase("the database of {} is down or unknown", sink_.placed.name);
     const auto engine = sink_.server->engine();
     const auto dot = target_name_.find('.');
     if (engine &&
         engine->find_view(target_name_.substr(0, dot), target_name_.substr(dot + 1)) != nullptr)
-      return route_.table + " is a view";
+      return Phrase("{} is a view", route_.table);
     target_ = sink_.server->contents(target_name_).value_or(TableContents{});
     if (auto trouble = follow_transformations(); !trouble.empty()) return trouble;
 
     return index_copies(tables_, target_, capture_.key_columns(), copies_);
   }
 
-  std::string follow_transformations() {
+  Phrase follow_transformations() {
     if (auto why = why_no_rows(source_.placed, sink_.placed); !why.empty()) return why;
     shape(tables_.route, source_.placed, capture_.first_topic());
     shape(tables_.route, sink_.placed, *capture_.topic());
@@ -203,8 +205,8 @@ class Comparison {
                             : postgres_arrival_of(sent->value, found->value, false).is_own))
         continue;
       return {Column::stale, causes::unsent_column,
-              column.is_generated() ? format("the generated column {} is not streamed", column.name)
-                                    : format("{} does not support the type of the column {}",
+              column.is_generated() ? Phrase("the generated column {} is not streamed", column.name)
+                                    : Phrase("{} does not support the type of the column {}",
                                              source_.placed.name, column.name)};
     }
     return {};
@@ -270,11 +272,11 @@ class Comparison {
       return rows.size() > 1 ? causes_.why_twice(key, history) : Outcome{};
     if (state == KeyState::defaulted) {
       return {Column::stale, excuses::default_for_null,
-              "the converter replaces NULL with the column's default"};
+              Phrase("the converter replaces NULL with the column's default")};
     }
     if (state == KeyState::different && has_only_placeholders(key, history, *compared.row, rows)) {
       return {Column::stale, excuses::toast_placeholder,
-              format("an update left a large value unchanged, and the sink replaced it with {}",
+              Phrase("an update left a large value unchanged, and the sink replaced it with {}",
                      source_.cdc->postgres.placeholder),
               history.changes.back().fact};
     }

@@ -6,13 +6,14 @@
 #include "scenarios/connect/excuses.h"
 #include "scenarios/database/excuses.h"
 #include "scenarios/kafka/views/topic_identity.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 namespace {
 
 Grant lost_binary_log_tail() {
-  return {&excuses::unsynced_commit, "their changes were lost with the tail of the binary log"};
+  return {&excuses::unsynced_commit,
+          Phrase("their changes were lost with the tail of the binary log")};
 }
 
 Grant why_commits_are_lost(const Server& server) {
@@ -131,45 +132,47 @@ bool MirrorEvidence::was_overtaken(const RowDifference& row) const {
 Grant MirrorEvidence::grant_for(const RowDifference& row) const {
   if (row.history == nullptr) {
     if (!source_.has_moved() || reads_of(row.key).empty()) return {};
-    return {&excuses::lagging_failover, format("only {} had them", mirror_.former_server)};
+    return {&excuses::lagging_failover, Phrase("only {} had them", mirror_.former_server)};
   }
   if (row.row != nullptr &&
       rules_.state_of(row.row, row.copies, TableComparison::Absent::nulls) == KeyState::defaulted)
-    return {&excuses::default_for_null,
-            "the converter replaces NULL with the column's default (replace.null.with.default)"};
+    return {
+        &excuses::default_for_null,
+        Phrase(
+            "the converter replaces NULL with the column's default (replace.null.with.default)")};
   if (row.history->lost_commit) return why_commits_are_lost(*source_.server);
   if (row.copy_history != nullptr && row.copy_history->lost_commit)
     return why_commits_are_lost(*route_.sink.server);
   if (route_.sink.server->history(without_server(route_.table)).was_emptied)
-    return {&excuses::no_row_events, "the target table was emptied"};
+    return {&excuses::no_row_events, Phrase("the target table was emptied")};
   // Nothing below makes up a row.
   if (row.history->changes.empty() || !are_versions(row)) return {};
   if (mirror_.only_updates && row.row != nullptr && row.copies.empty())
-    return {&excuses::update_only, "a sink with insert.mode=update inserts no rows"};
+    return {&excuses::update_only, Phrase("a sink with insert.mode=update inserts no rows")};
   const auto& last = row.history->changes.back();
   if (auto unlogged = why_unlogged(row, last)) return unlogged;
   if (row.row == nullptr && !mirror_.carries_deletes)
     return {&excuses::dropped_delete,
-            "deletes arrive only if ExtractNewRecordState passes them on and the sink has "
-            "delete.enabled=true"};
+            Phrase("deletes arrive only if ExtractNewRecordState passes them on and the sink has "
+                   "delete.enabled=true")};
   return why_not_delivered(row, last);
 }
 
 Grant MirrorEvidence::why_unlogged(const RowDifference& row, const KeyChange& last) const {
-  const auto because = [](const char* why) { return Grant{&excuses::no_row_events, why}; };
+  const auto because = [](const Phrase& why) { return Grant{&excuses::no_row_events, why}; };
   if (last.kind == KeyChange::Kind::truncate)
-    return because("TRUNCATE and DROP produce no row events");
+    return because(Phrase("TRUNCATE and DROP produce no row events"));
   // A row that both tables had differs for that reason only if its last record was written.
   if (last.fact == row.history->renamed ||
       (last.fact < row.history->renamed && row.outcome.allowed_by.is(causes::altered_table)))
-    return because("RENAME TABLE produces no row events");
+    return because(Phrase("RENAME TABLE produces no row events"));
   const auto& server = *source_.server;
   if (server.is_logged(route_.capture.table(), last.commit)) return {};
   if (server.bypassed_log(last.commit))
-    return because("changes made with sql_log_bin=0 are not in the binary log");
+    return because(Phrase("changes made with sql_log_bin=0 are not in the binary log"));
   if (!server.position_of(last.commit) && server.has_log_damage()) return lost_binary_log_tail();
   if (table_.had_foreign_keys || !route_.capture.contents().schema.foreign_keys.empty())
-    return because("changes made by a foreign key action are not in the binary log");
+    return because(Phrase("changes made by a foreign key action are not in the binary log"));
   return {};
 }
 
@@ -186,14 +189,16 @@ Grant MirrorEvidence::why_not_delivered(const RowDifference& row, const KeyChang
     if (auto torn = source_.transactions->why_torn(source_.placed.name)) return torn;
   }
   if (row.row == nullptr && changes_.has_gap())
-    return {&excuses::between_snapshots, "they were deleted between two snapshots"};
+    return {&excuses::between_snapshots, Phrase("they were deleted between two snapshots")};
   if (changes_.is_half_told(place))
-    return {&excuses::half_a_change, "the task stopped between two records of the same change"};
+    return {&excuses::half_a_change,
+            Phrase("the task stopped between two records of the same change")};
   if (is_overtaken && changes_.may_overlap() && source_.transactions == nullptr)
-    return {&excuses::zombie_source,
-            "records that a task sent before its restart may have arrived after newer ones"};
+    return {
+        &excuses::zombie_source,
+        Phrase("records that a task sent before its restart may have arrived after newer ones")};
   if (is_overtaken && route_.sink.lives > 1)
-    return {&excuses::zombie_sink, "an older batch was written after a newer one"};
+    return {&excuses::zombie_sink, Phrase("an older batch was written after a newer one")};
   return {};
 }
 

@@ -4,7 +4,7 @@
 
 #include "scenarios/connect/excuses.h"
 #include "scenarios/connect/views/row_copies.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 
@@ -32,21 +32,21 @@ std::vector<ExplainedRows> PollingEvidence::duplicates(const RowTracker& rows,
   if (std::ranges::all_of(keys, [](const auto& each) { return each.copies.size() < 2; })) return {};
   const auto* at_least_once = repeat_causes_->exist() ? &excuses::at_least_once : nullptr;
   ExplainedRows below_stored_offset{
-      nullptr, "more than once: a task repeated records from before its stored offset"};
+      nullptr, Phrase("more than once: a task repeated records from before its stored offset")};
   ExplainedRows updated{
       &excuses::row_per_update,
-      "in several versions: the table has no key, so each update is inserted as a new row"};
+      Phrase("in several versions: the table has no key, so each update is inserted as a new row")};
   ExplainedRows read_again{&excuses::bulk_mode,
-                           "more than once: mode=bulk reads the whole table at every poll"};
-  ExplainedRows aborted{at_least_once,
-                        "more than once: the sink also inserted aborted records, because its "
-                        "isolation.level is read_uncommitted"};
+                           Phrase("more than once: mode=bulk reads the whole table at every poll")};
+  ExplainedRows aborted{
+      at_least_once, Phrase("more than once: the sink also inserted aborted records, because its "
+                            "isolation.level is read_uncommitted")};
   ExplainedRows stored_again{
       rows.is_exactly_once() ? nullptr : at_least_once,
-      "more than once: Kafka stored one record twice, and the table has no key"};
+      Phrase("more than once: Kafka stored one record twice, and the table has no key")};
   ExplainedRows inserted_again{
       at_least_once,
-      "more than once: the sink inserted one record twice, and the table has no key"};
+      Phrase("more than once: the sink inserted one record twice, and the table has no key")};
   RowCopies reasons(rows);
   for (const auto& each : keys) {
     auto extra = std::ssize(each.copies) - 1;
@@ -105,20 +105,21 @@ ExplainedRows why_outdated(const RowTracker& rows, const RowTracker::SourceRow& 
   const auto& route = rows.route();
   if (!rows.reads_updates())
     return {&excuses::unseen_update,
-            format("rows of {} were updated after they had been read: {} keeps the version read "
+            Phrase("rows of {} were updated after they had been read: {} keeps the version read "
                    "first",
                    route.from, route.to)};
   if (row.is_missed())
     return {&excuses::late_timestamp,
-            format("rows of {} were updated with timestamps that a query had already read past: "
+            Phrase("rows of {} were updated with timestamps that a query had already read past: "
                    "{} keeps an older version",
                    route.from, route.to)};
-  return {
-      &excuses::unordered_versions,
-      format("an older version of rows of {} reached {} after the newest: their records are in "
-             "different partitions{}",
-             route.from, route.to,
-             row.partitions.size() > 1 ? "" : ", or one was still in flight when its worker died")};
+  return {&excuses::unordered_versions,
+          Phrase("an older version of rows of {} reached {} after the newest: their records are in "
+                 "different partitions{}",
+                 route.from, route.to,
+                 row.partitions.size() > 1
+                     ? ""
+                     : Phrase(", or one was still in flight when its worker died"))};
 }
 
 }  // namespace logquake::scenario::ledger

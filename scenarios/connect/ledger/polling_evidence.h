@@ -11,13 +11,14 @@
 #include "scenarios/connect/views/rereads.h"
 #include "scenarios/connect/views/row_tracker.h"
 #include "scenarios/kafka/views/redeliveries.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario::ledger {
 
 struct ExplainedRows {
   const Excuse* excuse = nullptr;  // null if nothing allows them
-  std::string why{};
+  Phrase why{};
   std::int64_t count = 0;
   std::vector<sim::EventId> facts{};  // of the first row that has any
 };

@@ -6,6 +6,7 @@
 #include "reports/stored_names.h"
 #include "scenarios/connect/ledger/capture_flow.h"
 #include "sim/base/hot.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 namespace {
@@ -37,7 +38,7 @@ class RowTimer {
     }
   }
 
-  report::Timing timing(std::string from, std::string to, const std::vector<report::Flow>& flows,
+  report::Timing timing(Phrase from, Phrase to, const std::vector<report::Flow>& flows,
                         Instant now) {
     std::ranges::sort(arrivals_, {},
                       [](const Arrival& each) { return std::tuple(each.at, each.committed); });
@@ -96,7 +97,7 @@ std::vector<report::Timing> row_timings(Connectors& connectors,
     const auto& source = entry.second;
     if (!source.placed.is_source() || source.outside) continue;
     for (const auto& table : tables_of(source)) {
-      const auto measure = [&](const TopicReader* reader, std::string to) {
+      const auto measure = [&](const TopicReader* reader, Phrase to) {
         RowTimer timer(reader, load_began);
         timer.add_table(source, table);
         all.push_back(timer.timing(report::table_end(source.placed.with_server(table)),
@@ -105,7 +106,8 @@ std::vector<report::Timing> row_timings(Connectors& connectors,
         if (reader != nullptr) all.back().evidence.links.push_back(reader->options().to);
       };
       const auto topic = source.placed.routed(first_topic_of(source, table));
-      measure(nullptr, topic ? "topic " + *topic : "topics of " + source.placed.name);
+      measure(nullptr,
+              topic ? Phrase("topic {}", *topic) : Phrase("topics of {}", source.placed.name));
       for (const auto& [name, sink] : connectors.all()) {
         if (!topic || sink.placed.is_source() || !sink.placed.reads(*topic)) continue;
         if (const auto target = sink.placed.table_of(*topic); !target.empty())

@@ -2,6 +2,7 @@
 #include "scenarios/connect/ledger/capture_flow.h"
 #include "scenarios/connect/postgres_excuses.h"
 #include "scenarios/connect/views/wal_capture.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 
@@ -43,7 +44,7 @@ Outcome Capture::why_not_decoded(const std::string& key, const KeyHistory& row, 
   const auto& wal = *source_->wal;
   const auto* found = undelivered(key, change);
   const bool is_last = at + 1 == row.changes.size();
-  const auto missed = [&](AllowedBy allowed_by, std::string why) {
+  const auto missed = [&](AllowedBy allowed_by, Phrase why) {
     const bool is_stale = found != nullptr && found->op == 'c' && change.removes()
                               ? false
                               : change.removes() || (was_read && is_last);
@@ -55,11 +56,12 @@ Outcome Capture::why_not_decoded(const std::string& key, const KeyHistory& row, 
   if (found == nullptr) {
     if (!wal.has_started()) return waiting();
     if (wal_index_ && !wal_index_->is_logged)
-      return missed(causes::unlogged_table, "its changes are not in the WAL");
+      return missed(causes::unlogged_table, Phrase("its changes are not in the WAL"));
     if (change.kind == KeyChange::Kind::truncate)
-      return was_read ? missed(causes::emptied_table, "DROP TABLE is not streamed") : replaced();
+      return was_read ? missed(causes::emptied_table, Phrase("DROP TABLE is not streamed"))
+                      : replaced();
     if (source_->server->history(table_).was_redefined)
-      return missed(causes::altered_table, "DDL is not streamed");
+      return missed(causes::altered_table, Phrase("DDL is not streamed"));
   } else if (found->state == State::delivered) {
     return {};  // a TRUNCATE has one record for all rows
   } else if (found->state == State::missed ||
@@ -73,15 +75,18 @@ Outcome Capture::why_not_decoded(const std::string& key, const KeyHistory& row, 
   } else if (found->state == State::initial && (!is_last || (change.removes() && !was_read))) {
     return replaced();
   } else if (found->state == State::initial && !wal.takes_snapshots()) {
-    return {Column::removed, by_mode, "they were written before the connector started"};
+    return {Column::removed, by_mode, Phrase("they were written before the connector started")};
   } else if (found->state == State::unwanted) {
     if (mode == "initial_only")
-      return {Column::removed, by_mode, "they were written after the snapshot"};
+      return {Column::removed, by_mode, Phrase("they were written after the snapshot")};
     if (wal.settings().skips(std::string_view(&found->logged->op, 1)))
-      return {Column::removed, causes::skipped_operations, "the connector skips such changes"};
+      return {Column::removed, causes::skipped_operations,
+              Phrase("the connector skips such changes")};
     if (source_->reconfigured == sim::EventId())
-      return {Column::removed, excuses::source_filter, "the outbox router sends only inserts"};
-    return missed(causes::reconfiguration, "the connector did not capture the table at that time");
+      return {Column::removed, excuses::source_filter,
+              Phrase("the outbox router sends only inserts")};
+    return missed(causes::reconfiguration,
+                  Phrase("the connector did not capture the table at that time"));
   } else if (!end_->has_settled || !wal.has_passed(*found)) {
     return waiting();
   }

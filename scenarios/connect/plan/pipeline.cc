@@ -2,10 +2,12 @@
 
 #include "models/connect/plugins/plugin_registry.h"
 #include "models/connect/worker/worker_config_table.h"
+#include "reports/stored_names.h"
 #include "scenarios/connect/plan/connect_reader.h"
 #include "scenarios/connect/plan/connector_settings.h"
 #include "scenarios/kafka/plan/pipeline.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/properties_text.h"
 #include "sim/base/setting_values.h"
 
@@ -38,7 +40,8 @@ class ConnectorLink {
       const auto topic = connector_.topic_of(table);
       const auto store = has_query ? StoreId{StoreId::Kind::database, database}
                                    : StoreId{StoreId::Kind::table, database + "." + table};
-      link_.reads.push_back({store, has_query ? "query of " + connector_.name : store.title(),
+      link_.reads.push_back({store,
+                             has_query ? Phrase("query of {}", connector_.name) : store.title(),
                              topic ? "topic " + *topic : "topics of " + connector_.name});
       if (!topic) continue;
       link_.write_topic(*topic);
@@ -131,8 +134,8 @@ class ConnectorLink {
 
 }  // namespace
 
-std::string title_of_connector(const PlacedConnector& connector) {
-  return (connector.is_source() ? "source " : "sink ") + connector.name;
+Phrase title_of_connector(const PlacedConnector& connector) {
+  return (connector.is_source() ? report::source_link : report::sink_link)(connector.name);
 }
 
 void describe_connectors(const KafkaPlan& plan, const PlannedConnectors& connectors,

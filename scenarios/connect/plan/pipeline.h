@@ -5,11 +5,12 @@
 #include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/connect/plan/placed_connector.h"
 #include "scenarios/connect/plan/planned_connectors.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
 /// "source orders", "sink warehouse".
-std::string title_of_connector(const PlacedConnector& connector);
+Phrase title_of_connector(const PlacedConnector& connector);
 
 /// `databases` has the tables that sources may read.
 void describe_connectors(const KafkaPlan& plan, const PlannedConnectors& connectors,

@@ -9,6 +9,7 @@
 #include "models/connect/transforms/transform_settings.h"
 #include "scenarios/connect/plan/placed_connector.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/setting_values.h"
 
 namespace logquake::scenario {
@@ -31,9 +32,9 @@ class Shaping {
       route_.query = query;
       if (connector.uses_postgres())
         route_.obscured =
-            format("the result of the query of {} is not computed for PostgreSQL", connector.name);
+            Phrase("the result of the query of {} is not computed for PostgreSQL", connector.name);
       if (is_volatile(query))
-        route_.obscured = format("the query of {} depends on the current time or on random values",
+        route_.obscured = Phrase("the query of {} depends on the current time or on random values",
                                  connector.name);
     }
     if (connector.uses_postgres()) {
@@ -96,13 +97,13 @@ class Shaping {
     const auto is = [type = of("type")](const char* name) {
       return trimmed_value(type).ends_with(format(".{}$Value", name));
     };
-    const auto obscure = [&](std::string_view how) {
-      route_.obscured = format("the transformation {} of {} {}", alias, connector.name, how);
+    const auto obscure = [&](const Phrase& how) {
+      route_.obscured = Phrase("the transformation {} of {} {}", alias, connector.name, how);
     };
     std::vector<std::string> dropped;
     std::vector<std::string> changed;
     if (is("HoistField") || is("ExtractField")) {
-      obscure("changes the structure of the records");
+      obscure(Phrase("changes the structure of the records"));
     } else if (is("ReplaceField")) {
       dropped = list_value(of("exclude").empty() ? of("blacklist") : of("exclude"));
       keep_only(list_value(of("include").empty() ? of("whitelist") : of("include")));
@@ -119,11 +120,12 @@ class Shaping {
     changed.insert(changed.end(), dropped.begin(), dropped.end());
     for (const auto& field : changed) {
       if (column_of(field) == route_.key)
-        obscure(format("removes or changes {}, the column that identifies rows", route_.key));
+        obscure(Phrase("removes or changes {}, the column that identifies rows", route_.key));
       reshape(field);
     }
     if (!is("ReplaceField") || of("renames").empty()) return;
-    if (!is_certain && !of("predicate").empty()) obscure("renames columns in only some records");
+    if (!is_certain && !of("predicate").empty())
+      obscure(Phrase("renames columns in only some records"));
     rename(list_value(of("renames")));
   }
 
@@ -175,7 +177,7 @@ RowRoute shaped_by(RowRoute route, const std::vector<PlacedConnector>& connector
            !carrier.connector->value("query").empty();
   };
   if (carriers.size() > 2 && std::ranges::any_of(carriers, transforms))
-    route.obscured = "they arrive by several routes, with transformations or queries";
+    route.obscured = Phrase("they arrive by several routes, with transformations or queries");
   if (carriers.empty()) {
     for (const auto& connector : connectors) {
       const auto& table = connector.is_source() ? route.from : route.to;

@@ -10,6 +10,7 @@
 #include "scenarios/connect/plan/placed_connector.h"
 #include "scenarios/connect/plan/row_route.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -69,7 +70,7 @@ RowRoute read_row_route(TableReader& parameters, const KafkaPlan& plan,
         "\"rows-converge\" is for a JDBC source; for a CDC connector use \"table-is-mirrored\"");
   }
   if (has_twin_databases(plan.cluster))
-    route.obscured = "two servers have a database of the same name";
+    route.obscured = Phrase("two servers have a database of the same name");
   if (!route.obscured.empty()) {
     parameters.fail("checker",
                     format("rows of {} cannot be compared with those of {}: {}; without this "

@@ -10,6 +10,7 @@
 #include "scenarios/database/excuses.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -66,7 +67,7 @@ void CapturedChanges::on_server_fact(const sim::TraceEvent& event) {
   const auto* asked = event.as<database::LogRequested>();
   if (asked != nullptr && asked->reader == capture_.settings.server_id && !asked->refusal.empty() &&
       !excuse_)
-    excuse_ = Excuse::by(excuses::lost_position, format("the binary log of {} does not contain {}",
+    excuse_ = Excuse::by(excuses::lost_position, Phrase("the binary log of {} does not contain {}",
                                                         capture_.server, asked->from));
   const auto* group = event.as<database::GroupLogged>();
   if (group == nullptr) return;
@@ -92,7 +93,7 @@ void CapturedChanges::take_up(const database::LogOpened& opened) {
     if (opened.why == "start" && last->second.gtid == opened.gtid) return;
     if (opened.why != "start" && life_ > 0) {
       excuse_ = Excuse::by(excuses::lost_position,
-                           format("the binary log of {} was reset", capture_.server));
+                           Phrase("the binary log of {} was reset", capture_.server));
     } else if (last->first <= reached_) {
       excuse_lost_end();
     } else {
@@ -106,7 +107,7 @@ void CapturedChanges::take_up(const database::LogOpened& opened) {
 void CapturedChanges::excuse_lost_end() {
   excuse_ =
       Excuse::by(excuses::unsynced_commit,
-                 format("{} lost the tail of its binary log, which the connector had already read",
+                 Phrase("{} lost the tail of its binary log, which the connector had already read",
                         capture_.server));
 }
 
@@ -188,19 +189,19 @@ std::optional<CapturedChanges::Excuse> CapturedChanges::why_structures_lack() co
   const auto topic = connect::setting_in(history, "kafka.topic");
   if (is_history_deleted_)
     return Excuse::by(excuses::deleted_schema_history,
-                      format("the connector's schema history topic {} was deleted", topic));
+                      Phrase("the connector's schema history topic {} was deleted", topic));
   if (const auto* lost = history_->excuse(topic + "-0"))
-    return Excuse{"the connector's schema history is incomplete: " + lost->why, lost->clause,
-                  lost->entry};
+    return Excuse{Phrase("the connector's schema history is incomplete: {}", lost->why),
+                  lost->clause, lost->entry};
   if (has_unlogged_)
-    return Excuse::by(excuses::no_row_events, "a session made changes with sql_log_bin=0");
+    return Excuse::by(excuses::no_row_events, Phrase("a session made changes with sql_log_bin=0"));
   if (topic.empty() && has_struck_ && life_ > 0)
     return Excuse::by(excuses::lost_schema_history,
-                      "the task started again, and its schema history is in a file");
+                      Phrase("the task started again, and its schema history is in a file"));
   if (history_leaders_ > 1 && connect::setting_in(history, "producer.acks") == "1")
     return Excuse::by(
         excuses::lost_schema_history,
-        format("the schema history topic {} is written with acks=1, and its leader changed",
+        Phrase("the schema history topic {} is written with acks=1, and its leader changed",
                topic));
   return std::nullopt;
 }
@@ -254,20 +255,20 @@ std::optional<std::string> CapturedChanges::skipped_by(const std::string& source
   return is_behind && !offset.is_in_snapshot ? std::optional(gtid) : std::nullopt;
 }
 
-std::optional<std::string> CapturedChanges::lack() const {
+std::optional<Phrase> CapturedChanges::lack() const {
   const std::string& name = capture_.connector;
   if (is_at_rest_ || excuse_ || never_ran()) return std::nullopt;
   const Task& task = task_that_counts();
   if (task.unanswered > 0)
-    return format("Kafka has not yet acknowledged all changes that {} has read", name);
+    return Phrase("Kafka has not yet acknowledged all changes that {} has read", name);
   if (capture_.settings.snapshot_mode == "initial_only")
     return !snapshots_.empty() ? std::nullopt
-                               : std::optional(format("{} has not completed its snapshot", name));
+                               : std::optional(Phrase("{} has not completed its snapshot", name));
   if (!task.is_streaming)
-    return format("{} is not streaming the binary log of {}", name, capture_.server);
+    return Phrase("{} is not streaming the binary log of {}", name, capture_.server);
   if (open_.empty()) return std::nullopt;
   const Group& first = groups_.at(*open_.begin());
-  return format("{} has delivered {} of the {} row changes of GTID {} to Kafka", name, first.stored,
+  return Phrase("{} has delivered {} of the {} row changes of GTID {} to Kafka", name, first.stored,
                 first.rows, first.gtid);
 }
 

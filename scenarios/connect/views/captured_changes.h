@@ -18,6 +18,7 @@
 #include "scenarios/connect/views/source_transactions.h"
 #include "scenarios/database/views/logged_changes.h"
 #include "scenarios/kafka/views/clean_history.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -31,7 +32,7 @@ class CapturedChanges {
 
   const PlannedCapture& capture() const { return capture_; }
   /// What has yet to reach Kafka; nothing where all is there, or is not asked for.
-  std::optional<std::string> lack() const;
+  std::optional<Phrase> lack() const;
   /// Whether Kafka has every change that the connector had to stream.
   bool has_all_changes() const { return open_.empty(); }
   /// The GTID of a transaction that Kafka lacks, and that a restart from this offset would skip.

@@ -8,6 +8,7 @@
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/hot.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario {
@@ -90,7 +91,7 @@ Arrival compare(const Number& sent, const Number& found) {
   const bool is_double = more > 15 && rounded(sent, 15) == rounded(found, 15);
   const bool is_float = more > 12 && fewer <= 9 && rounded(sent, 6) == rounded(found, 6);
   if (!is_double && !is_float) return {};
-  return {true, Limit{"C-JSO-62", "numbers are rounded to floating-point precision"}};
+  return {true, Limit{"C-JSO-62", Phrase("numbers are rounded to floating-point precision")}};
 }
 
 // ---- dates and times ----
@@ -179,7 +180,7 @@ Arrival compare(const Moment& sent, const Moment& found, bool shifts_times) {
   if (sent.micros == found.micros) return {.is_own = true, .limit = {}};
   constexpr std::int64_t whole_day = 86'400'000'000;
   if (!sent.has_date && sent.micros == whole_day && found.micros == 0)
-    return {true, Limit{"C-JSO-64", "the TIME 24:00:00 arrives as 00:00:00"}};
+    return {true, Limit{"C-JSO-64", Phrase("the TIME 24:00:00 arrives as 00:00:00")}};
   constexpr std::int64_t quarter_of_an_hour = 900'000'000;
   constexpr std::int64_t widest = 26 * 4;  // quarters between the earliest and the latest zone
   // Connect has milliseconds; the target's column may have fewer digits still.
@@ -188,22 +189,28 @@ Arrival compare(const Moment& sent, const Moment& found, bool shifts_times) {
   const auto kept = sent.micros - sent.micros % unit;
   const bool is_cut = kept != sent.micros;
   if (kept == found.micros) {
-    return {true,
-            Limit{"C-JSI-63",
-                  unit == 1'000
-                      ? "times are truncated to milliseconds, the precision of Connect's time types"
-                      : "times keep only as many fractional digits as the target column has"}};
+    return {
+        true,
+        Limit{
+            "C-JSI-63",
+            unit == 1'000
+                ? Phrase(
+                      "times are truncated to milliseconds, the precision of Connect's time types")
+                : Phrase("times keep only as many fractional digits as the target column has")}};
   }
   const auto shift = found.micros - kept;  // of a time of day it may be round the clock
   if (shifts_times && shift % quarter_of_an_hour == 0 &&
       std::abs(shift / quarter_of_an_hour) <= widest) {
     return {
         true,
-        Limit{"C-JSI-63",
-              is_cut
-                  ? "date-times are shifted by the difference between the configured time zones, "
-                    "and truncated to milliseconds"
-                  : "date-times are shifted by the difference between the configured time zones"}};
+        Limit{
+            "C-JSI-63",
+            is_cut
+                ? Phrase(
+                      "date-times are shifted by the difference between the configured time zones, "
+                      "and truncated to milliseconds")
+                : Phrase("date-times are shifted by the difference between the configured time "
+                         "zones")}};
   }
   return {};
 }
@@ -273,8 +280,9 @@ Arrival postgres_arrival_of(const std::optional<std::string>& sent,
   const auto moment = moment_in(one);
   const auto found_moment = moment_in(other);
   if (moment && found_moment && is_rounded_up(*moment, *found_moment))
-    return {true, Limit{"C-JSI-63",
-                        "times keep only as many fractional digits as the target column has"}};
+    return {true,
+            Limit{"C-JSI-63",
+                  Phrase("times keep only as many fractional digits as the target column has")}};
   const auto json = connect::parse_json(one);
   const auto found_json = connect::parse_json(other);
   const bool is_document =
@@ -296,7 +304,7 @@ std::strong_ordering compare_timestamps(const std::string& one, const std::strin
   if (!sent) return {};
   if (!found) {
     if (!is_zero_date(*sent)) return {};
-    return {true, Limit{"C-JSO-64", "the zero date arrives as NULL"}};
+    return {true, Limit{"C-JSO-64", Phrase("the zero date arrives as NULL")}};
   }
   if (has_zero_fraction_added(*sent, *found) || is_counted_from_1970(*sent, *found))
     return {.is_own = true, .limit = {}};
@@ -306,14 +314,16 @@ std::strong_ordering compare_timestamps(const std::string& one, const std::strin
   if (sent->starts_with("-00:")) {
     const auto without_sign = time_in(std::string_view(*sent).substr(1));
     if (without_sign && found_moment && compare(*without_sign, *found_moment, false).is_own)
-      return {true, Limit{"C-JSO-64", "a negative TIME of less than an hour loses its sign"}};
+      return {true,
+              Limit{"C-JSO-64", Phrase("a negative TIME of less than an hour loses its sign")}};
   }
   if (const auto day = day_in(*sent); shifts_times && day && day_in(*found) == *day - 1)
     return {true,
-            Limit{"C-JSI-63", "dates arrive one day early: the sink's db.timezone is behind UTC"}};
+            Limit{"C-JSI-63",
+                  Phrase("dates arrive one day early: the sink's db.timezone is behind UTC")}};
   // YEAR travels as the first of January.
   if (sent->size() == 4 && *found == *sent + "-01-01" && number_in(*sent))
-    return {true, Limit{"C-JSO-63", "a YEAR arrives as 1 January of that year"}};
+    return {true, Limit{"C-JSO-63", Phrase("a YEAR arrives as 1 January of that year")}};
   const auto number = number_in(*sent);
   const auto found_number = number_in(*found);
   if (number && found_number) return compare(*number, *found_number);

@@ -7,12 +7,14 @@
 #include <string>
 #include <string_view>
 
+#include "sim/base/phrase.h"
+
 namespace logquake::scenario {
 
 /// Something that the types on the way cannot carry, and the clause that says so.
 struct Limit {
   std::string clause;
-  std::string about;
+  Phrase about;
   bool operator==(const Limit&) const = default;
 };
 

@@ -5,7 +5,7 @@
 #include "models/connect/facts.h"
 #include "models/connect/jdbc/jdbc_facts.h"
 #include "scenarios/common/nodes.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -88,43 +88,43 @@ bool ConnectorStates::note_success(const sim::TraceEvent& event) {
 void ConnectorStates::note_error(const sim::TraceEvent& event) {
   using enum report::LinkState;
   const auto set = [&](const auto& fact, const std::string& part, report::LinkState state,
-                       std::string error) {
+                       Phrase error) {
     history_.set_error(fact.connector, part, state, std::move(error), event);
   };
   const auto set_task = [&](const auto& fact, const std::string& part, report::LinkState state,
-                            const std::string& what) {
+                            const Phrase& what) {
     set(fact, part, state,
-        format("task {}-{} {}: {}", fact.connector, fact.task, what, fact.reason));
+        Phrase("task {}-{} {}: {}", fact.connector, fact.task, what, fact.reason));
   };
   if (const auto* task = event.as<connect::TaskFailed>()) {
     // A zombie fails on its old worker while its successor runs on another.
     const auto running = workers_.find({task->connector, task->task});
     const bool is_zombie =
         running != workers_.end() && running->second != event.node_name && !running->second.empty();
-    set_task(*task, std::to_string(task->task), is_zombie ? retrying : failed, "is FAILED");
+    set_task(*task, std::to_string(task->task), is_zombie ? retrying : failed, Phrase("is FAILED"));
     end_queries(task->connector);
   } else if (const auto* instance = event.as<connect::ConnectorFailed>()) {
     set(*instance, instance_part, failed,
-        format("connector {} is FAILED: {}", instance->connector, instance->reason));
+        Phrase("connector {} is FAILED: {}", instance->connector, instance->reason));
   } else if (const auto* put = event.as<connect::SinkPutRetried>()) {
-    set_task(*put, std::to_string(put->task), retrying, "keeps retrying a failed write");
+    set_task(*put, std::to_string(put->task), retrying, Phrase("keeps retrying a failed write"));
   } else if (const auto* query = event.as<connect::QueryRetried>()) {
-    set_task(*query, table_part(query->table), retrying, "keeps retrying a failed query");
+    set_task(*query, table_part(query->table), retrying, Phrase("keeps retrying a failed query"));
     failing_queries_.emplace(query->connector, table_part(query->table));
   } else if (const auto* unreachable = event.as<connect::DatabaseUnreachable>()) {
     set(*unreachable, database_part, retrying,
-        format("connector {} cannot reach {}: {}", unreachable->connector, unreachable->url,
+        Phrase("connector {} cannot reach {}: {}", unreachable->connector, unreachable->url,
                unreachable->reason));
   } else if (const auto* interrupted = event.as<connect::CaptureInterrupted>()) {
     set(*interrupted, database_part, retrying, interrupted->sentence());
   } else if (const auto* slot = event.as<connect::SlotUnavailable>()) {
     set(*slot, database_part, retrying, slot->sentence());
   } else if (const auto* unsent = event.as<connect::SendFailed>()) {
-    set_task(*unsent, producer_part, waiting, "cannot send to topic " + unsent->topic);
+    set_task(*unsent, producer_part, waiting, Phrase("cannot send to topic {}", unsent->topic));
   } else if (const auto* listed = event.as<connect::TablesListed>();
              listed && listed->tables.empty()) {
     set(*listed, database_part, waiting,
-        format("connector {} finds no table to read", listed->connector));
+        Phrase("connector {} finds no table to read", listed->connector));
   }
 }
 

@@ -4,7 +4,7 @@
 
 #include "models/connect/cdc/cdc_facts.h"
 #include "models/connect/facts.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -48,8 +48,8 @@ std::vector<Pending> FirstOffsets::pending() const {
   std::vector<Pending> all;
   for (const auto& [name, source] : sources_) {
     if (source.is_idle()) continue;
-    all.push_back({.line = source.has_started ? format("{} has not stored its first offset", name)
-                                              : format("{} has not finished its snapshot", name),
+    all.push_back({.line = source.has_started ? Phrase("{} has not stored its first offset", name)
+                                              : Phrase("{} has not finished its snapshot", name),
                    .subject = name});
   }
   return all;

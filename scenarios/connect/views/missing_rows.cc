@@ -7,7 +7,7 @@
 #include "scenarios/database/excuses.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/views/topic_identity.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -76,7 +76,7 @@ std::optional<RowTracker::Excuse> RowTracker::excuse_of(const Place& place) cons
   // A sink takes its position along into the next topic of that name.
   if (topic != deleted_topics_.end() && (place.fact < topic->second || was_put(place)))
     return Excuse::by(excuses::deleted_topic,
-                      format("topic {} was deleted before the sink had read them", topic->first));
+                      Phrase("topic {} was deleted before the sink had read them", topic->first));
   if (auto skipped = skipped_.excuse(place.partition, place.offset); skipped || was_put(place))
     return skipped;
   const auto& partitions = history_->logs().partitions();
@@ -87,7 +87,7 @@ std::optional<RowTracker::Excuse> RowTracker::excuse_of(const Place& place) cons
                   [&](const auto& replica) { return place.offset < replica.second.start; });
   if (!is_retired) return std::nullopt;
   return Excuse::by(excuses::retention,
-                    "the topic's retention removed them before the sink had read them");
+                    Phrase("the topic's retention removed them before the sink had read them"));
 }
 
 std::optional<RowTracker::Excuse> RowTracker::loss_of(const std::string& key) const {
@@ -96,7 +96,7 @@ std::optional<RowTracker::Excuse> RowTracker::loss_of(const std::string& key) co
   if (row.is_missed() || was_there(key, row)) return std::nullopt;
   if (!unsaved_.contains(key)) return excused(row);
   return Excuse::by(excuses::unsynced_commit,
-                    format("{} had them but lost its last commits in a power failure, which its "
+                    Phrase("{} had them but lost its last commits in a power failure, which its "
                            "innodb_flush_log_at_trx_commit allows",
                            target_server_));
 }

@@ -15,7 +15,7 @@
 #include "scenarios/connect/excuses.h"
 #include "scenarios/connect/plan/row_route.h"
 #include "scenarios/kafka/views/topic_identity.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/suggestion.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -102,7 +102,7 @@ void Obstacles::on_connect_fact(const sim::TraceEvent& event) {
     lacks_tasks.reset();
     if (committed->inconsistent) {
       lacks_tasks = Obstacle{
-          format("connector {} runs without tasks: the config topic has a commit record with no "
+          Phrase("connector {} runs without tasks: the config topic has a commit record with no "
                  "task configurations before it, which happens if the commit is written twice",
                  committed->connector),
           {event.id}};
@@ -120,7 +120,7 @@ void Obstacles::on_connect_fact(const sim::TraceEvent& event) {
   } else if (const auto* written = event.as<connect::SinkRowsWritten>()) {
     if (written->without_row == 0) return;
     connectors_[written->connector].adds_no_rows = Obstacle{
-        format("the sink {} only updates existing rows (insert.mode=update)", written->connector),
+        Phrase("the sink {} only updates existing rows (insert.mode=update)", written->connector),
         {event.id}};
   } else if (const auto* skipped = event.as<connect::SinkRecordSkipped>()) {
     connectors_[skipped->connector].skips = Obstacle{skipped->sentence(), {event.id}};
@@ -131,7 +131,7 @@ void Obstacles::on_connect_fact(const sim::TraceEvent& event) {
     auto& rest = connectors_[status->connector].rest;
     rest.reset();
     if (status->status == "PAUSED" || status->status == "STOPPED") {
-      rest = Obstacle{format("connector {} is {} on request", status->connector, status->status),
+      rest = Obstacle{Phrase("connector {} is {} on request", status->connector, status->status),
                       {event.id}};
     }
   } else if (const auto* waits = event.as<connect::SlotUnavailable>()) {
@@ -142,7 +142,7 @@ void Obstacles::on_connect_fact(const sim::TraceEvent& event) {
     connectors_[stream->connector].reads_log = true;
     connectors_[stream->connector].silence.reset();
   } else if (const auto* worker = event.as<connect::WorkerFailed>()) {
-    worker_ = Obstacle{format("the worker {} cannot start: {}", worker->worker, worker->reason),
+    worker_ = Obstacle{Phrase("the worker {} cannot start: {}", worker->worker, worker->reason),
                        {event.id}};
   } else if (event.as<connect::WorkerStarted>() != nullptr) {
     worker_.reset();
@@ -156,7 +156,7 @@ void Obstacles::on_broker_fact(const sim::TraceEvent& event) {
     refused_topics_.erase(created->topic);
   } else if (const auto* refused = event.as<kafka::ProduceRefused>()) {
     refused_[refused->partition] =
-        Obstacle{format("broker {} rejects records for {}: {}", refused->broker, refused->partition,
+        Obstacle{Phrase("broker {} rejects records for {}: {}", refused->broker, refused->partition,
                         refused->error),
                  {event.id}};
     invalid_.erase(refused->partition);
@@ -179,7 +179,7 @@ void Obstacles::on_group_fact(const sim::TraceEvent& event) {
       states_.erase(changed->group);
     } else {
       states_[changed->group] =
-          Obstacle{format("the group has been in state {} since {}{}{}", changed->to,
+          Obstacle{Phrase("the group has been in state {} since {}{}{}", changed->to,
                           to_text(event.at), changed->why.empty() ? "" : ": ", changed->why),
                    {event.id}};
     }
@@ -195,7 +195,7 @@ void Obstacles::on_group_fact(const sim::TraceEvent& event) {
       if (uses_another && connector.silence) continue;
       connector.may_hang = !uses_another && !connector.has_socket_timeout;
       connector.silence =
-          Obstacle{format("connector {} waits forever for a response from {}, which lost power: "
+          Obstacle{Phrase("connector {} waits forever for a response from {}, which lost power: "
                           "its connection.url has no socketTimeout (C-DB-90)",
                           name, dark->node),
                    {event.id}};
@@ -205,7 +205,7 @@ void Obstacles::on_group_fact(const sim::TraceEvent& event) {
     if (started->node.starts_with("connect-")) exits_.erase(started->node);
   } else if (const auto* exited = event.as<sim::NodeExited>()) {
     exits_[exited->node] =
-        Obstacle{format("the process on {} exited: {}", exited->node, exited->why), {event.id}};
+        Obstacle{Phrase("the process on {} exited: {}", exited->node, exited->why), {event.id}};
   }
 }
 
@@ -227,7 +227,7 @@ std::optional<Obstacle> Obstacles::of_connector(const std::string& type,
 Obstacle Obstacles::of_row(const RowTracker& rows, const std::string& key) const {
   const auto& route = rows.route();
   if (const auto* conflict = rows.conflict_of(key)) {
-    return {format("its upsert overwrote the row {}={} of {}, which has the same {}: an upsert "
+    return {Phrase("its upsert overwrote the row {}={} of {}, which has the same {}: an upsert "
                    "matches on any unique key, not only on {} (C-JSI-21)",
                    route.key, conflict->changed, route.to,
                    conflict->shared.empty() ? "values" : conflict->shared, route.key),
@@ -237,27 +237,27 @@ Obstacle Obstacles::of_row(const RowTracker& rows, const std::string& key) const
   switch (rows.stage_of(key)) {
     case RowTracker::Stage::committed: {
       if (auto known = of_connector("source", std::string(table_read(route)))) return *known;
-      return {"no query of the source connector has returned it"};
+      return {Phrase("no query of the source connector has returned it")};
     }
     case RowTracker::Stage::read: {
       if (auto known = of_connector("source", std::string(table_read(route)))) return *known;
       if (auto known = of_topic(rows.topic())) return *known;
       if (!rows.source().at(key).transacted.empty())
-        return {"the source connector has sent it, but has not committed its transaction"};
-      return {"the source connector has read it, but Kafka has not acknowledged it"};
+        return {Phrase("the source connector has sent it, but has not committed its transaction")};
+      return {Phrase("the source connector has read it, but Kafka has not acknowledged it")};
     }
     case RowTracker::Stage::stored: {
       const auto& place = places.back();
       if (auto known = of_connector("sink", topic_of(place.partition))) return *known;
       for (const auto& group : sink_groups()) {
         if (auto known = of_group(group)) {
-          known->why = format("the sink's group {} has not consumed it: {}", group, known->why);
+          known->why = Phrase("the sink's group {} has not consumed it: {}", group, known->why);
           return *known;
         }
       }
       const auto unread = why_unread(topic_of(place.partition));
-      return {format("it is at offset {} of {}, and {}", place.offset, place.partition,
-                     unread.value_or("no sink has written it")),
+      return {Phrase("it is at offset {} of {}, and {}", place.offset, place.partition,
+                     unread.value_or(Phrase("no sink has written it"))),
               {place.fact},
               !unread};
     }
@@ -266,7 +266,7 @@ Obstacle Obstacles::of_row(const RowTracker& rows, const std::string& key) const
         if (connector.adds_no_rows && connector.topics.contains(topic_of(places.back().partition)))
           return *connector.adds_no_rows;
       }
-      return {format("the sink reports that it has written offset {} of {}, but the row is not in "
+      return {Phrase("the sink reports that it has written offset {} of {}, but the row is not in "
                      "the table",
                      places.back().offset, places.back().partition),
               {places.back().fact}};
@@ -274,14 +274,14 @@ Obstacle Obstacles::of_row(const RowTracker& rows, const std::string& key) const
   return {};
 }
 
-std::optional<std::string> Obstacles::why_unread(const std::string& topic) const {
+std::optional<Phrase> Obstacles::why_unread(const std::string& topic) const {
   std::vector<std::string> read;
   for (const auto& [name, connector] : connectors_) {
     if (connector.type == "sink")
       read.insert(read.end(), connector.topics.begin(), connector.topics.end());
   }
   if (read.empty() || std::find(read.begin(), read.end(), topic) != read.end()) return std::nullopt;
-  return format("no sink reads that topic: the sinks read {}", quoted_list(read));
+  return Phrase("no sink reads that topic: the sinks read {}", quoted_list(read));
 }
 
 std::optional<Obstacle> Obstacles::of_topic(const std::string& topic) const {
@@ -334,7 +334,7 @@ report::LinkStatus Obstacles::status_of(const std::string& name) const {
   if (status.state != failed && connector.silence && connector.may_hang) {
     status = with(waiting, *connector.silence);
     status.waits_forever = true;
-    status.allowed_by = excuses::no_socket_timeout.allowed_by;
+    status.allowed_by = Phrase::translatable(excuses::no_socket_timeout.allowed_by);
   }
   status.link = title;
   status.needs_backlog = false;  // Connect does not restart or replace a FAILED task
@@ -382,7 +382,8 @@ std::vector<std::string> Obstacles::sink_groups() const {
 std::optional<Obstacle> Obstacles::of_group(const std::string& group) const {
   if (const auto offsets = refused_topics_.find(std::string(kafka::offsets_topic));
       offsets != refused_topics_.end()) {
-    return Obstacle{"the group has no coordinator: " + offsets->second.why, offsets->second.facts};
+    return Obstacle{Phrase("the group has no coordinator: {}", offsets->second.why),
+                    offsets->second.facts};
   }
   if (const auto state = states_.find(group); state != states_.end()) return state->second;
   const auto machine = machines_.find(group);
@@ -391,7 +392,8 @@ std::optional<Obstacle> Obstacles::of_group(const std::string& group) const {
         machine != machines_.end() ? machine->second == node : node.starts_with("consumer-");
     if (is_its) return exit;
   }
-  if (!groups_.contains(group)) return Obstacle{"the group has never reached a coordinator"};
+  if (!groups_.contains(group))
+    return Obstacle{Phrase("the group has never reached a coordinator")};
   return std::nullopt;
 }
 

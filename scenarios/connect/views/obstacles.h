@@ -11,12 +11,13 @@
 #include "scenarios/connect/views/connector_states.h"
 #include "scenarios/connect/views/row_tracker.h"
 #include "sim/base/cached_map.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
 
 struct Obstacle {
-  std::string why;                    // whole, however long
+  Phrase why;                         // whole, however long
   std::vector<sim::EventId> facts{};  // that say so
   bool waits_for_a_sink = false;      // which reads its topic, and has not come to it
 };
@@ -85,7 +86,7 @@ class Obstacles {
   void on_broker_fact(const sim::TraceEvent& event);
   void on_group_fact(const sim::TraceEvent& event);
   /// Why no sink has put a record that is in the topic, as far as their topics tell.
-  std::optional<std::string> why_unread(const std::string& topic) const;
+  std::optional<Phrase> why_unread(const std::string& topic) const;
   /// What troubles the connector of `type` that serves the table or topic; of all of that type
   /// where none is known to.
   std::optional<Obstacle> of_connector(const std::string& type, const std::string& served) const;

@@ -9,6 +9,7 @@
 #include "scenarios/connect/views/row_images.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -117,10 +118,11 @@ std::vector<QueryRows::Change> QueryRows::ask() {
   is_outdated_ = false;
   const auto found = session_->execute(query_);
   trouble_ = !altered_.empty()
-                 ? format("the rows of {} cannot be tracked, for example because of an ALTER TABLE",
+                 ? Phrase("the rows of {} cannot be tracked, for example because of an ALTER TABLE",
                           altered_)
-             : !found ? "it refers to something other than tables: " + found.error().message
-                      : "";
+             : !found
+                 ? Phrase("it refers to something other than tables: {}", found.error().message)
+                 : "";
   if (!trouble_.empty()) return {};
   std::map<std::string, database::RowImage> answer;
   for (const database::Row& values : found->rows) {
@@ -133,7 +135,7 @@ std::vector<QueryRows::Change> QueryRows::ask() {
     }
     const auto* key = find_column(row, key_);
     if (key == nullptr || !answer.try_emplace(key->value.value_or("NULL"), row).second) {
-      trouble_ = format("it returns no column {} that identifies its rows", key_);
+      trouble_ = Phrase("it returns no column {} that identifies its rows", key_);
       return {};
     }
   }

@@ -10,6 +10,7 @@
 
 #include "models/database/facts.h"
 #include "scenarios/connect/plan/row_route.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::database {
@@ -34,7 +35,7 @@ class QueryRows {
 
   database::CommitNumber commit() const { return commit_; }
   /// Why nobody can say what the query returns; empty where that is known.
-  const std::string& trouble() const { return trouble_; }
+  const Phrase& trouble() const { return trouble_; }
 
  private:
   bool is_read(const std::string& table) const;
@@ -50,7 +51,7 @@ class QueryRows {
   database::CommitNumber commit_{-1};  // the last; a recovery may state earlier ones again
   bool is_outdated_ = false;
   std::string altered_;  // a table whose rows have changed without a fact
-  std::string trouble_;
+  Phrase trouble_;
 };
 
 }  // namespace logquake::scenario

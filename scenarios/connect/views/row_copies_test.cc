@@ -89,7 +89,7 @@ TEST(RowCopies, AreKafkasWhereARestartedConnectorReadTheRowAgain) {
 
   const auto told = row.told();
   EXPECT_EQ(told.clause, "C-INV-61");
-  EXPECT_NE(told.message.find("Kafka stored one record twice"), std::string::npos);
+  EXPECT_NE(told.message.text().find("Kafka stored one record twice"), std::string::npos);
   EXPECT_EQ(told.facts, (Facts{first, second}));
 }
 
@@ -102,7 +102,7 @@ TEST(RowCopies, AreKafkasWhereABatchWithoutAnAnswerWasSentAgain) {
   row.insert(2);
 
   const auto told = row.told();
-  EXPECT_NE(told.message.find("Kafka stored one record twice"), std::string::npos);
+  EXPECT_NE(told.message.text().find("Kafka stored one record twice"), std::string::npos);
   EXPECT_EQ(told.facts, (Facts{first, second}));
 }
 
@@ -115,7 +115,7 @@ TEST(RowCopies, AreTheSinksWhereKafkaHasOneRecord) {
 
   const auto told = row.told();
   EXPECT_EQ(told.clause, "C-INV-61");
-  EXPECT_NE(told.message.find("the sink inserted one record twice"), std::string::npos);
+  EXPECT_NE(told.message.text().find("the sink inserted one record twice"), std::string::npos);
   EXPECT_EQ(told.facts, (Facts{first, second}));
 }
 

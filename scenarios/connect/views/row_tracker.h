@@ -22,6 +22,7 @@
 #include "scenarios/connect/views/source_transactions.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "sim/base/cached_map.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/fact.h"
 #include "sim/trace/kind_filter.h"
 #include "sim/trace/shared_view.h"
@@ -142,7 +143,7 @@ class RowTracker {
   /// Whether the route's key is a column of both tables, as far as rows have told.
   bool is_keyed() const { return !lacks_key_; }
   /// Why the answer of the route's query is not known; empty where it is, or there is none.
-  std::string query_trouble() const { return query_rows_ ? query_rows_->trouble() : std::string(); }
+  Phrase query_trouble() const { return query_rows_ ? query_rows_->trouble() : Phrase(); }
   /// "incrementing", "bulk", as the connector's last query of the table had it.
   const std::string& mode() const { return mode_; }
   /// Where the source connector sends them; empty until it has read one.

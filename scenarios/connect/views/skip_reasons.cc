@@ -1,7 +1,7 @@
 #include "scenarios/connect/views/skip_reasons.h"
 
 #include "scenarios/connect/excuses.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -11,10 +11,10 @@ CleanHistory::Excuse skip_excuse(const Skipped& skipped, const Excuse& if_droppe
   if (skipped.error.empty())
     return CleanHistory::Excuse::by(
         if_dropped,
-        format("the transformation {} of connector {} drops them", skipped.by, skipped.connector));
+        Phrase("the transformation {} of connector {} drops them", skipped.by, skipped.connector));
   return CleanHistory::Excuse::by(
       skipped.stage == "KAFKA_PRODUCE" ? excuses::tolerated_send : excuses::tolerated_error,
-      format("they fail in {}, and connector {} skips them (errors.tolerance=all)",
+      Phrase("they fail in {}, and connector {} skips them (errors.tolerance=all)",
              skipped.by.substr(skipped.by.rfind('.') + 1), skipped.connector));
 }
 
@@ -28,7 +28,7 @@ CleanHistory::Excuse excuse_for(const connect::SinkRecordSkipped& skipped) {
   if (skipped.error.empty() && skipped.stage == "TASK_PUT")
     return CleanHistory::Excuse::by(
         excuses::dropped_delete,
-        format("connector {} ignores tombstones ({})", skipped.connector, skipped.by));
+        Phrase("connector {} ignores tombstones ({})", skipped.connector, skipped.by));
   auto excuse = skip_excuse(skipped, excuses::sink_filter);
   // no-silent-drop reports a dead letter that was not stored as a loss.
   if (skipped.has_dead_letter) excuse.entry = &excuses::dead_letter;

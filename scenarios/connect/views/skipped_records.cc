@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/base/phrase.h"
+
 namespace logquake::scenario {
 
 void SkippedRecords::deliver(const kafka::client::RecordDelivered& fact,
@@ -72,7 +74,8 @@ std::optional<CleanHistory::Excuse> SkippedRecords::excuse(const std::string& pa
   const auto lost = found->second.stale.find(offset);
   if (lost == found->second.stale.end()) return std::nullopt;
   return CleanHistory::Excuse{
-      "the sink had already fetched other records at their offsets when " + lost->second.why,
+      Phrase("the sink had already fetched other records at their offsets when {}",
+             lost->second.why),
       lost->second.clause, lost->second.entry};
 }
 

@@ -13,7 +13,7 @@
 #include "models/protocol/wire/transaction_marker.h"
 #include "scenarios/connect/postgres_excuses.h"
 #include "scenarios/kafka/views/topic_identity.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -85,7 +85,7 @@ void SourceTransactions::on_task_fact(const sim::TraceEvent& event) {
           {event.id,
            event.id,
            {&excuses::stale_offset_read,
-            "Debezium reconnected from its stored offset while its transaction was open",
+            Phrase("Debezium reconnected from its stored offset while its transaction was open"),
             {event.id}}});
   } else if (event.as<kafka::client::ProducerIdentified>() != nullptr) {
     if (event.node_name.starts_with("connect-")) note_deposed_leaders(event.id);
@@ -100,7 +100,7 @@ void SourceTransactions::note_deposed_leaders(sim::EventId fact) {
             {fact,
              contested_since_[partition],
              {&excuses::stale_offset_read,
-              format("a deposed leader still served an older end of {}", partition),
+              Phrase("a deposed leader still served an older end of {}", partition),
               {fact}}});
     }
   }
@@ -110,7 +110,7 @@ void SourceTransactions::note_deposed_leaders(sim::EventId fact) {
 void SourceTransactions::note_early_resumes(const sim::TraceEvent& event) {
   event.subscribe_to<postgres::CommitLogged, connect::SlotChosen, connect::ResumePositionFound,
                      connect::RecordRead>();
-  const auto allow = [&event](Source& source, const char* why) {
+  const auto allow = [&event](Source& source, const Phrase& why) {
     source.stale_reads.push_back({event.id, {}, {&excuses::early_resume, why, {event.id}}});
   };
   if (const auto* logged = event.as<postgres::CommitLogged>()) {
@@ -119,14 +119,14 @@ void SourceTransactions::note_early_resumes(const sim::TraceEvent& event) {
     auto& source = sources_[chosen->connector];
     source.stored_commit = connect::WalOffset::of(connect::json_or_null(chosen->offset)).commit;
     if (source.replayed_offsets.contains(chosen->offset))
-      allow(source, "a repeated BEGIN or COMMIT had moved the stored offset back");
+      allow(source, Phrase("a repeated BEGIN or COMMIT had moved the stored offset back"));
   } else if (const auto* found = event.as<connect::ResumePositionFound>()) {
     auto& source = sources_[found->connector];
     source.is_replaying = found->rule == 1;
     if (found->rule == 1 && found->resume <= source.stored_commit &&
         commit_ends_.contains(found->resume))
-      allow(source,
-            "an earlier commit ended at the LSN of the next change, so Debezium resumed too early");
+      allow(source, Phrase("an earlier commit ended at the LSN of the next change, so Debezium "
+                           "resumed too early"));
   } else if (const auto* read = event.as<connect::RecordRead>();
              read != nullptr && !commit_ends_.empty()) {
     auto& source = sources_[read->connector];

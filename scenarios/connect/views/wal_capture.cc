@@ -3,15 +3,15 @@
 #include <algorithm>
 
 #include "sim/base/contains.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
 
-std::string WalChange::text() const {
+Phrase WalChange::text() const {
   const auto* verb = op == 'c' ? "insert" : op == 'u' ? "update" : "delete";
-  const auto what = op == 't' ? "TRUNCATE of" : format("{} of key {} in", verb, key());
-  return format("the {} {} at {}", what, logged->table, postgres::lsn_text(logged->lsn));
+  const auto what = op == 't' ? Phrase("TRUNCATE of") : Phrase("{} of key {} in", verb, key());
+  return Phrase("the {} {} at {}", what, logged->table, postgres::lsn_text(logged->lsn));
 }
 
 void WalCapture::configure(connect::CdcSettings settings, bool wants_only_inserts) {
@@ -237,21 +237,21 @@ Grant WalCapture::why_blocked() const {
   return waits_for_slot_ ? sharing_ : Grant{};
 }
 
-std::optional<std::string> WalCapture::lack() const {
+std::optional<Phrase> WalCapture::lack() const {
   if (is_at_rest_ || is_misconfigured_ || history_.is_disk_full() || why_blocked())
     return std::nullopt;
   const bool streams = settings_.snapshot_mode != "initial_only";
-  if (!streams && !has_snapshot_) return format("{} has not completed its snapshot", connector_);
+  if (!streams && !has_snapshot_) return Phrase("{} has not completed its snapshot", connector_);
   if (streams && !is_streaming())
-    return format("{} is not streaming from the slot {} of {}", connector_, settings_.postgres.slot,
+    return Phrase("{} is not streaming from the slot {} of {}", connector_, settings_.postgres.slot,
                   history_.primary());
   if (const auto* first = first_awaited())
-    return format("{} has not delivered {} row changes to Kafka, starting with {}", connector_,
+    return Phrase("{} has not delivered {} row changes to Kafka, starting with {}", connector_,
                   awaited_.size(), first->text());
   for (const auto& [worker, start] : tasks_) {
     if ((streams ? start->is_streaming : start == &starts_.back()) &&
         (start->unanswered > 0 || start->unread_rows > 0))
-      return format("Kafka has not yet acknowledged all changes that {} has read", connector_);
+      return Phrase("Kafka has not yet acknowledged all changes that {} has read", connector_);
   }
   return std::nullopt;
 }

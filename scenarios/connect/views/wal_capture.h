@@ -16,6 +16,7 @@
 #include "models/connect/cdc_postgres/wal_offset.h"
 #include "models/connect/facts.h"
 #include "scenarios/connect/views/wal_history.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -42,7 +43,7 @@ struct WalChange {
     return op == 'd' && logged->op == 'u' ? logged->key_before : logged->key;
   }
   /// "the update of row 7 in shop.users at 0/1517630".
-  std::string text() const;
+  Phrase text() const;
 };
 
 class WalCapture {
@@ -97,7 +98,7 @@ class WalCapture {
   bool has_started() const { return !starts_.empty(); }
 
   /// What has yet to happen; nothing if all is in Kafka, or cannot get there.
-  std::optional<std::string> lack() const;
+  std::optional<Phrase> lack() const;
   /// Why it cannot stream until an operator acts.
   Grant why_blocked() const;
 

@@ -4,7 +4,7 @@
 #include "scenarios/connect/postgres_excuses.h"
 #include "scenarios/database/excuses.h"
 #include "sim/base/contains.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/setting_values.h"
 
 namespace logquake::scenario {
@@ -53,14 +53,14 @@ bool WalHistory::on_slot_fact(const sim::TraceEvent& event) {
     slot.exists = false;
     if (!std::exchange(slot.is_invalidated, false))
       slot.loss = {
-          &excuses::dropped_slot, format("the slot {} was dropped", dropped->slot), {event.id}};
+          &excuses::dropped_slot, Phrase("the slot {} was dropped", dropped->slot), {event.id}};
     return true;
   } else if (const auto* lost = event.as<postgres::SlotLost>()) {
     auto& slot = slots_[lost->slot];
     slot.is_invalidated = true;
     slot.loss = {
         &excuses::invalidated_slot,
-        format("the slot {} exceeded max_slot_wal_keep_size and was invalidated", lost->slot),
+        Phrase("the slot {} exceeded max_slot_wal_keep_size and was invalidated", lost->slot),
         {event.id}};
     return true;
   }
@@ -70,10 +70,12 @@ bool WalHistory::on_slot_fact(const sim::TraceEvent& event) {
 void WalHistory::restart(const postgres::Started& started, sim::EventId fact,
                          bool has_damaged_disk) {
   const bool has_lost_disk = started.fresh && started_ != sim::EventId();
-  Grant grant{&excuses::lost_wal, primary_ + " restarted without data that it had flushed", {fact}};
+  Grant grant{&excuses::lost_wal,
+              Phrase("{} restarted without data that it had flushed", primary_),
+              {fact}};
   if (has_lost_disk || (has_damaged_disk && syncs_)) {
     const CauseEntry cause = has_lost_disk ? causes::lost_disk : causes::disk_fault;
-    grant.allowed_by = cause.text;
+    grant.allowed_by = Phrase::translatable(cause.text);
     grant.cause = cause.name;
   } else if (syncs_) {
     grant = {};
@@ -91,19 +93,19 @@ void WalHistory::promote(const postgres::Promoted& promoted, const sim::TraceEve
     if (!slot.exists || !slot.is_failover || contains(promoted.slots, name)) continue;
     slot = {
         .loss = {&excuses::slot_not_on_standby,
-                 format("{} was promoted before it had a permanent copy of the failover slot {}",
+                 Phrase("{} was promoted before it had a permanent copy of the failover slot {}",
                         primary_, name),
                  {event.id},
-                 std::string(causes::unsynchronized_slot.text),
+                 Phrase::translatable(causes::unsynchronized_slot.text),
                  causes::unsynchronized_slot.name}};
   }
   keep_slots(promoted.slots, {&excuses::slot_not_on_standby,
-                              primary_ + " was promoted without the replication slot",
+                              Phrase("{} was promoted without the replication slot", primary_),
                               {event.id}});
   fork({promoted.fork,
         event.id,
         {&excuses::ahead_of_standby,
-         primary_ + " was promoted without WAL that the connector had already read",
+         Phrase("{} was promoted without WAL that the connector had already read", primary_),
          {event.id}}},
        promoted.last_commit);
 }
@@ -133,7 +135,7 @@ Grant WalHistory::why_held_back() const {
     if (std::ranges::none_of(server->slots(), is_read))
       return {
           &excuses::held_for_standby,
-          format("synchronized_standby_slots names {}, but no standby reads such a slot", name)};
+          Phrase("synchronized_standby_slots names {}, but no standby reads such a slot", name)};
   }
   return {};
 }

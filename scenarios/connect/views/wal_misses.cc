@@ -4,7 +4,7 @@
 
 #include "scenarios/connect/postgres_excuses.h"
 #include "scenarios/connect/views/wal_capture.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -39,17 +39,20 @@ void WalCapture::complete_snapshot(const Start& start, sim::EventId fact) {
       awaited_.erase(at);
     } else if (!change.is_in_snapshot) {
       if (!start.has_new_slot)
-        miss(at, {&excuses::invisible_commit,
-                  "their commit was not yet visible to the snapshot, and the stream began after it",
-                  {fact}});
+        miss(
+            at,
+            {&excuses::invisible_commit,
+             Phrase(
+                 "their commit was not yet visible to the snapshot, and the stream began after it"),
+             {fact}});
     } else if (change.commit->lsn >= origin &&
                (was_unfinished || settings_.snapshot_mode != "initial")) {
-      miss(at,
-           {&excuses::between_snapshots,
-            "Debezium took a new snapshot after a restart, and never sent the changes in between",
-            {fact},
-            cause.text,
-            cause.entry});
+      miss(at, {&excuses::between_snapshots,
+                Phrase("Debezium took a new snapshot after a restart, and never sent the changes "
+                       "in between"),
+                {fact},
+                cause.text,
+                cause.entry});
     }
   }
   start_at(origin);
@@ -57,7 +60,7 @@ void WalCapture::complete_snapshot(const Start& start, sim::EventId fact) {
 
 void WalCapture::share_slot(const std::string& other, postgres::Lsn lsn, sim::EventId fact) {
   sharing_ = {&excuses::shared_slot,
-              format("{} reads the slot {} too", other, settings_.postgres.slot),
+              Phrase("{} reads the slot {} too", other, settings_.postgres.slot),
               {fact}};
   confirmed_by_other_ = std::max(confirmed_by_other_, lsn);
   review();
@@ -82,10 +85,10 @@ void WalCapture::judge(std::size_t at) {
     awaited_.erase(at);
     return;
   }
-  auto why =
-      is_skipped
-          ? Grant{&excuses::skipped_truncate, "Debezium skips TRUNCATE", {change.commit->fact}}
-          : why_unsent(change);
+  auto why = is_skipped ? Grant{&excuses::skipped_truncate,
+                                Phrase("Debezium skips TRUNCATE"),
+                                {change.commit->fact}}
+                        : why_unsent(change);
   for (const auto& [worker, start] : tasks_) {
     if (!why && start->resumes) why = why_skipped(change, *start);
   }
@@ -123,7 +126,7 @@ Grant WalCapture::why_unsent(const WalChange& change) const {
   if (!is_published(*change.logged)) {
     if (auto lost = why_publication_is_lost(change.commit->fact)) return lost;
     return {&excuses::unpublished_table,
-            format("the publication {} did not include them", settings_.postgres.publication)};
+            Phrase("the publication {} did not include them", settings_.postgres.publication)};
   }
   return change.commit->lsn < confirmed_by_other_ ? sharing_ : Grant{};
 }
@@ -136,9 +139,11 @@ Grant WalCapture::why_skipped(const WalChange& change, const Start& start) const
   if (change.logged->lsn > offset.processed || change.commit->lsn < offset.processed) return {};
   if (offset.message_type != "COMMIT" && offset.message_type != "BEGIN") {
     if (change.logged->lsn != offset.processed) return {};
-    return {&excuses::shared_lsn,
-            "they have the same LSN as the stored offset, so after a restart they count as sent",
-            {start.fact}};
+    return {
+        &excuses::shared_lsn,
+        Phrase(
+            "they have the same LSN as the stored offset, so after a restart they count as sent"),
+        {start.fact}};
   }
   const auto& all = *change.commit->changes;
   const auto match =
@@ -149,11 +154,11 @@ Grant WalCapture::why_skipped(const WalChange& change, const Start& start) const
   if (match == all.end() || match->lsn != offset.processed || !is_sent(*match) ||
       std::none_of(all.begin(), match, is_sent))
     return {};
-  return {
-      &excuses::commit_offset,
-      "the stored offset was the end of a commit, and their open transaction wrote its next change "
-      "at that LSN, so after a restart they count as sent",
-      {start.fact}};
+  return {&excuses::commit_offset,
+          Phrase("the stored offset was the end of a commit, and their open transaction wrote its "
+                 "next change "
+                 "at that LSN, so after a restart they count as sent"),
+          {start.fact}};
 }
 
 // The offset is from WAL that the server has lost, and has filled with other commits (PG-DBZ-15).
@@ -172,7 +177,7 @@ Grant WalCapture::why_below_offset(const WalChange& change, const Start& start) 
         std::ranges::none_of(starts_, had_read_it))
       continue;
     auto why = fork.grant;
-    why.why += ", and new commits got LSNs below the stored offset";
+    why.why += Phrase(", and new commits got LSNs below the stored offset");
     return why;
   }
   return {};

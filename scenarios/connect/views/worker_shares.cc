@@ -5,6 +5,7 @@
 #include "models/connect/facts.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -81,18 +82,18 @@ void WorkerShares::on_fact_of_task(Worker& worker, const sim::TraceEvent& event)
   }
 }
 
-std::vector<std::string> WorkerShares::unsettled(std::size_t workers) const {
+std::vector<Phrase> WorkerShares::unsettled(std::size_t workers) const {
   const auto leader = workers_.find(leader_);
   if (leader == workers_.end() || !leader->second.joined)
-    return {"the Connect workers have no leader"};
+    return {Phrase("the Connect workers have no leader")};
   const auto is_member = [&leader](const auto& entry) {
     return entry.second.joined &&
            entry.second.joined->generation == leader->second.joined->generation;
   };
   const auto members = static_cast<std::size_t>(std::ranges::count_if(workers_, is_member));
   if (members < workers)
-    return {format("only {} of {} Connect workers are in their group", members, workers)};
-  std::vector<std::string> lines;
+    return {Phrase("only {} of {} Connect workers are in their group", members, workers)};
+  std::vector<Phrase> lines;
   std::map<std::string, std::size_t> loads;
   for (const auto& [connector, count] : leader->second.tasks) {
     for (std::int32_t number = 0; number < count; ++number) {
@@ -103,14 +104,14 @@ std::vector<std::string> WorkerShares::unsettled(std::size_t workers) const {
         holders += holds ? 1 : 0;
         loads[node] += holds ? 1 : 0;
       }
-      if (holders != 1) lines.push_back(format("task {} is assigned to {} workers", task, holders));
+      if (holders != 1) lines.push_back(Phrase("task {} is assigned to {} workers", task, holders));
     }
   }
   if (!lines.empty() || loads.empty()) return lines;
   const auto [least, most] =
       std::ranges::minmax_element(loads, {}, [](const auto& load) { return load.second; });
   if (most->second > least->second + 1)
-    lines.push_back(format("tasks are unbalanced: {} has {} tasks, and {} has {}", most->first,
+    lines.push_back(Phrase("tasks are unbalanced: {} has {} tasks, and {} has {}", most->first,
                            most->second, least->first, least->second));
   return lines;
 }

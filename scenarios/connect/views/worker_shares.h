@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "models/connect/group_facts.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -34,7 +35,7 @@ class WorkerShares {
   const std::map<std::string, Worker, std::less<>>& workers() const { return workers_; }
 
   /// How the work is not yet shared as it must be in the end among that many workers.
-  std::vector<std::string> unsettled(std::size_t workers) const;
+  std::vector<Phrase> unsettled(std::size_t workers) const;
   /// When the delay for lost work ends, if there is one.
   std::optional<Instant> delay_ends() const;
   /// Whether workers have joined more often than any faults explain.

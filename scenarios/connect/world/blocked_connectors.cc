@@ -6,6 +6,7 @@
 #include "harness/scenario/grants.h"
 #include "models/connect/worker/worker_config.h"
 #include "scenarios/kafka/views/topic_identity.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -33,7 +34,8 @@ std::vector<DeadEnd> blocked_connectors(const ConnectWorld& world, const KafkaPl
   const auto explain = [&](const Grant& grant, const std::string& partition) {
     for (const auto& each : pending) {
       if (grant && waits(each, partition))
-        found.push_back(dead_end(each, *grant.excuse, "a transaction never ends: " + grant.why));
+        found.push_back(
+            dead_end(each, *grant.excuse, Phrase("a transaction never ends: {}", grant.why)));
     }
   };
   for (const auto& open : log.open()) {

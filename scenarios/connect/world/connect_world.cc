@@ -14,16 +14,16 @@
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/contains.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/properties_text.h"
 #include "sim/injector.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 
-std::string line_of_missing(const RowTracker& rows, const std::string& first, std::int64_t count) {
+Phrase line_of_missing(const RowTracker& rows, const std::string& first, std::int64_t count) {
   const auto& route = rows.route();
-  return format("{} is still missing {} row{} of {}, starting with {}={}", route.to, count,
+  return Phrase("{} is still missing {} row{} of {}, starting with {}={}", route.to, count,
                 count == 1 ? "" : "s", route.from, route.key, first);
 }
 
@@ -103,8 +103,8 @@ void ConnectWorld::healed(const std::set<std::string>& gone) {
 std::vector<DeadEnd> ConnectWorld::missing_workers() const {
   std::vector<DeadEnd> all;
   for (const auto& each : workers_left_ == 0 ? pending() : std::vector<Pending>())
-    all.push_back(
-        dead_end(each, excuses::client_is_gone, "every Connect worker is permanently down"));
+    all.push_back(dead_end(each, excuses::client_is_gone,
+                           Phrase("every Connect worker is permanently down")));
   return all;
 }
 
@@ -117,9 +117,10 @@ std::vector<DeadEnd> ConnectWorld::stuck_on_postgres() const {
         all.push_back(dead_end(each, *held.excuse, held.why));
     } else if (each.kind == pending_sink &&
                obstacles_->rejects_placeholder(topic_of(each.subject))) {
-      all.push_back(dead_end(each, excuses::toast_placeholder,
-                             "the placeholder for an unchanged large value is not valid JSON",
-                             {report::topic_scope(topic_of(each.subject))}));
+      all.push_back(
+          dead_end(each, excuses::toast_placeholder,
+                   Phrase("the placeholder for an unchanged large value is not valid JSON"),
+                   {report::topic_scope(topic_of(each.subject))}));
     }
   }
   return all;
@@ -128,8 +129,8 @@ std::vector<DeadEnd> ConnectWorld::stuck_on_postgres() const {
 void ConnectWorld::explain_table_stall(Outage& stall) const {
   const auto& wait = obstacles_->last_slot_wait();
   if (wait && stall.cause.why == wait->why)
-    stall.cause = {stall.cause.excuse, wait->why, wait->facts, std::string(causes::slot_wait.text),
-                   causes::slot_wait.name};
+    stall.cause = {stall.cause.excuse, wait->why, wait->facts,
+                   Phrase::translatable(causes::slot_wait.text), causes::slot_wait.name};
 }
 
 std::vector<Pending> ConnectWorld::pending() const {
@@ -146,11 +147,11 @@ std::vector<Pending> ConnectWorld::pending() const {
                        obstacles_->of_row(*rows, missing.front()).why, std::string(pending_table),
                        rows->route().from + ">" + rows->route().to});
   }
-  const auto await = [&](const std::string& connector, const std::optional<std::string>& lack,
+  const auto await = [&](const std::string& connector, const std::optional<Phrase>& lack,
                          const char* clause) {
     if (!lack) return;
     const auto obstacle = obstacles_->of_named(connector);
-    pending.push_back({*lack, clause, obstacle ? obstacle->why : std::string(),
+    pending.push_back({*lack, clause, obstacle ? obstacle->why : Phrase(),
                        std::string(pending_capture), connector});
   };
   for (const auto& changes : captures_)
@@ -165,7 +166,7 @@ std::vector<Pending> ConnectWorld::pending() const {
       [this](const std::string& topic) { return obstacles_->rejects_placeholder(topic); });
   for (const auto& [partition, line] : view_.sinks_behind(topics)) {
     const auto obstacle = obstacles_->of_sink_lag(topic_of(partition));
-    pending.push_back({line, "C-INV-60", obstacle ? obstacle->why : std::string(),
+    pending.push_back({line, "C-INV-60", obstacle ? obstacle->why : Phrase(),
                        std::string(pending_sink), partition});
   }
   return pending;
@@ -181,9 +182,9 @@ std::vector<DeadEnd> ConnectWorld::endless_rebalances(const World& whole) const 
   std::vector<DeadEnd> all;
   for (const Pending& each : whole.pending()) {
     all.push_back(dead_end(each, *lost->entry,
-                           "the workers rebalance forever, because the config topic lost records "
-                           "that one of them had read: " +
-                               lost->why));
+                           Phrase("the workers rebalance forever, because the config topic lost "
+                                  "records that one of them had read: {}",
+                                  lost->why)));
   }
   return all;
 }
@@ -202,7 +203,8 @@ std::vector<DeadEnd> ConnectWorld::rows_of_busy_sinks(const World& whole) const 
   for (const Pending& each : whole.pending()) {
     const bool waits_for_a_sink = each.kind == pending_sink || unput.contains(each.subject);
     if (waits_for_a_sink && sink_pace_->has_advanced_since(simulation_.now() - lately))
-      late.push_back({each.line, {}, "a sink is still catching up: increase `settle`", true});
+      late.push_back(
+          {each.line, {}, Phrase("a sink is still catching up: increase `settle`"), true});
   }
   return late;
 }
@@ -214,7 +216,7 @@ std::optional<std::vector<DeadEnd>> ConnectWorld::delayed_rebalance(const World&
     for (const Pending& each : whole.pending()) {
       all.push_back({each.line,
                      {},
-                     format("the tasks of a lost worker are not reassigned until {} "
+                     Phrase("the tasks of a lost worker are not reassigned until {} "
                             "(scheduled.rebalance.max.delay.ms): increase `settle`",
                             to_text(*ends)),
                      true});

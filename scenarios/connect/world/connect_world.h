@@ -24,6 +24,7 @@
 #include "scenarios/connect/views/worker_shares.h"
 #include "scenarios/connect/world/misled_workers.h"
 #include "scenarios/kafka/world/cluster_world.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -32,7 +33,7 @@ inline constexpr std::string_view pending_sink = "sink";        // the partition
 inline constexpr std::string_view pending_table = "rows";       // "shop.users>copy.users"
 inline constexpr std::string_view pending_capture = "capture";  // the connector
 
-std::string line_of_missing(const RowTracker& rows, const std::string& first, std::int64_t count);
+Phrase line_of_missing(const RowTracker& rows, const std::string& first, std::int64_t count);
 
 class ConnectWorld : public World {
  public:

@@ -11,7 +11,7 @@
 #include "scenarios/common/checker_factory.h"
 #include "scenarios/common/disk_damage.h"
 #include "scenarios/database/checkers/checkers.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/disk/disk.h"
 #include "sim/node.h"
 #include "sim/simulation.h"
@@ -96,7 +96,7 @@ class CommitsAreSynced : public SelectiveChecker {
     if (commits_ > 0)
       findings.promise(
           "C-INV-85",
-          format("{} commits, each as durable on disk as the settings require", commits_));
+          Phrase("{} commits, each as durable on disk as the settings require", commits_));
   }
 
  private:
@@ -130,7 +130,7 @@ class CommitsAreSynced : public SelectiveChecker {
       if (is_redo) server.redo.skip(file);
       if (file.synced < file.size && (is_redo || file.path.starts_with("binlog/")))
         return findings.violation("C-INV-85",
-                                  format("{} accepts connections before {} is synced: a power loss "
+                                  Phrase("{} accepts connections before {} is synced: a power loss "
                                          "could undo what it has recovered",
                                          event.node_name, file.path));
     }
@@ -157,35 +157,35 @@ class CommitsAreSynced : public SelectiveChecker {
     if (!has_redo(server, fact.commit))
       findings.violation(
           "C-INV-85",
-          format("{} writes GTID {} to its binary log before commit {} is safe in its redo log",
+          Phrase("{} writes GTID {} to its binary log before commit {} is safe in its redo log",
                  server.machine->name(), fact.gtid, fact.commit));
   }
 
   void check_commit(Server& server, database::CommitNumber commit, const sim::TraceEvent& event,
                     Findings& findings) {
     ++commits_;
-    const auto fail = [&](const std::string& why) {
+    const auto fail = [&](const Phrase& why) {
       findings.violation(
-          "C-INV-85", format("{} makes commit {} visible, but {}", event.node_name, commit, why));
+          "C-INV-85", Phrase("{} makes commit {} visible, but {}", event.node_name, commit, why));
     };
     if (!has_redo(server, commit))
-      return fail(format("has not {} its redo log, despite innodb_flush_log_at_trx_commit={}",
+      return fail(Phrase("has not {} its redo log, despite innodb_flush_log_at_trx_commit={}",
                          server.flush_log == 1 ? "synced" : "written", server.flush_log));
     if (const auto group = server.groups.extract(commit);
         group && is_unsynced(server, group.mapped()))
-      return fail(format("has not synced {}, despite sync_binlog=1", group.mapped().path));
+      return fail(Phrase("has not synced {}, despite sync_binlog=1", group.mapped().path));
     constexpr Duration several_flushes = 5s;  // one is due each second (C-DB-61)
     if (event.at - server.written_at < several_flushes) return;
     const auto& disk = event.machine->disk();
     const bool is_prompt =
         !has_faults_ && event.machine->simulation().options().strategy.slack < 100ms;
     if (is_prompt && !server.written.is_synced(disk))
-      return fail("has not synced its redo log for several seconds");
+      return fail(Phrase("has not synced its redo log for several seconds"));
     server.written = server.redo;
     server.written_at = event.at;
     for (const auto& file : disk.inspect_all("database/checkpoint-")) {
       if (file.was_renamed_unsynced)
-        return fail(format("installed {} before it was synced", file.path));
+        return fail(Phrase("installed {} before it was synced", file.path));
     }
   }
 
@@ -197,7 +197,7 @@ class CommitsAreSynced : public SelectiveChecker {
     for (const auto& [commit, group] : primary->groups) {
       if (group.gtid == gtid && is_unsynced(*primary, group))
         return findings.violation(
-            "C-INV-85", format("{} receives GTID {} before {} has synced it, despite sync_binlog=1",
+            "C-INV-85", Phrase("{} receives GTID {} before {} has synced it, despite sync_binlog=1",
                                event.node_name, gtid, name->second));
     }
   }

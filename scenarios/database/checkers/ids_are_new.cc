@@ -4,7 +4,7 @@
 
 #include "models/database/facts.h"
 #include "scenarios/database/checkers/checkers.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -31,14 +31,14 @@ class IdsAreNew : public SelectiveChecker {
     if (is_new || known->second.commit == inserted->commit || known->second.image == image) return;
     findings.violation(
         "C-DB-15",
-        format("{} reused the id of the row {} for the row {}", table_, known->second.image, image),
+        Phrase("{} reused the id of the row {} for the row {}", table_, known->second.image, image),
         {known->second.fact});
   }
   void at_end(const Ending&, Findings& findings) override {
     if (rows_.empty())
-      findings.unknown(format("{} never had any rows, so there are no ids to check", table_));
+      findings.unknown(Phrase("{} never had any rows, so there are no ids to check", table_));
     findings.promise("C-DB-15",
-                     format("{} rows of {}, each with a unique id", rows_.size(), table_));
+                     Phrase("{} rows of {}, each with a unique id", rows_.size(), table_));
   }
 
  private:

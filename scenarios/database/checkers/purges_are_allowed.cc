@@ -10,7 +10,7 @@
 #include "models/database/storage/engine.h"
 #include "scenarios/common/checker_factory.h"
 #include "scenarios/database/checkers/checkers.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -34,7 +34,7 @@ class PurgesAreAllowed : public SelectiveChecker {
     if (purged_ > 0)
       findings.promise(
           "C-INV-87",
-          format("{} binary log files purged, each on request or after it expired", purged_));
+          Phrase("{} binary log files purged, each on request or after it expired", purged_));
   }
 
  private:
@@ -68,7 +68,7 @@ class PurgesAreAllowed : public SelectiveChecker {
         continue;
       findings.violation(
           "C-INV-87",
-          format("{} has purged {}, which has not expired and which no PURGE BINARY LOGS covers",
+          Phrase("{} has purged {}, which has not expired and which no PURGE BINARY LOGS covers",
                  server.name, file));
     }
     // Files before the newest known one no longer change.

@@ -10,13 +10,14 @@
 #include "scenarios/database/checkers/checkers.h"
 #include "scenarios/database/excuses.h"
 #include "scenarios/database/views/replica_lag.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
 namespace {
 
 /// A replica that stops or falls behind can catch up, so its copy is judged at the end of the run.
-Breach interruption(std::string clause, std::string what, std::vector<sim::EventId> facts) {
+Breach interruption(std::string clause, Phrase what, std::vector<sim::EventId> facts) {
   Breach breach{std::move(clause), Harm::divergence, std::move(what), {}, 1, std::move(facts)};
   breach.is_indirect = true;
   return breach;
@@ -39,7 +40,7 @@ class ReplicasFollow : public Checker {
     } else if (const auto* released = event.as<database::CommitReleased>()) {
       if (released->acknowledged && !relayed_.contains(released->gtid)) {
         findings.violation(
-            "C-DB-72", format("{} treats GTID {} as acknowledged, but no replica has it", node(),
+            "C-DB-72", Phrase("{} treats GTID {} as acknowledged, but no replica has it", node(),
                               released->gtid));
       }
     } else if (const auto* switched = event.as<database::SemiSyncSwitched>()) {
@@ -47,7 +48,7 @@ class ReplicasFollow : public Checker {
         findings.breach(
             interruption(
                 "C-DB-72",
-                format(
+                Phrase(
                     "{} falls back to asynchronous replication and no longer waits for a replica",
                     node()),
                 {event.id}),
@@ -65,9 +66,9 @@ class ReplicasFollow : public Checker {
   void at_end(const Ending&, Findings& findings) override {
     if (comparisons_ == 0 && !is_told_)
       return findings.unknown(
-          "no replica ever reached a position at which its tables could be compared");
+          Phrase("no replica ever reached a position at which its tables could be compared"));
     findings.promise("C-INV-82",
-                     format("{} comparisons of a replica with its primary", comparisons_));
+                     Phrase("{} comparisons of a replica with its primary", comparisons_));
   }
 
  private:
@@ -85,7 +86,7 @@ class ReplicasFollow : public Checker {
       ++comparisons_;
       if (primary->second.tables == own.tables || !parted_.insert(name).second) return true;
       tell(name,
-           format("at GTID {} the tables of {} differ from those of {}", replica.summed_at, name,
+           Phrase("at GTID {} the tables of {} differ from those of {}", replica.summed_at, name,
                   replica.primary),
            {primary->second.fact, own.fact}, findings);
       return true;
@@ -95,7 +96,7 @@ class ReplicasFollow : public Checker {
   void judge_stop(const std::string& name, const database::ReplicaFailed& failed, sim::EventId fact,
                   Findings& findings) {
     is_told_ = true;
-    const auto what = format("the {} thread of {} stops: {}", failed.part, name, failed.message);
+    const auto what = Phrase("the {} thread of {} stops: {}", failed.part, name, failed.message);
     constexpr std::int32_t lock_wait_timeout = 1205;
     constexpr std::int32_t cannot_read_log = 1236;
     const auto excused = [&](const Excuse& excuse, std::vector<sim::EventId> facts) {
@@ -122,7 +123,7 @@ class ReplicasFollow : public Checker {
     is_told_ = true;
     findings.breach({"C-INV-82",
                      Harm::loss,
-                     format("{} stops replicating from {} before it has the last transactions, and "
+                     Phrase("{} stops replicating from {} before it has the last transactions, and "
                             "will reuse their GTIDs",
                             name, before),
                      {},
@@ -131,12 +132,12 @@ class ReplicasFollow : public Checker {
                     {&excuses::lagging_failover});
   }
 
-  void tell(const std::string& replica, const std::string& what, std::vector<sim::EventId> facts,
+  void tell(const std::string& replica, const Phrase& what, std::vector<sim::EventId> facts,
             Findings& findings) const {
     if (const auto excuse = lag_->excuse(replica))
       return findings.breach({"C-INV-82",
                               Harm::divergence,
-                              format("{}; {}", what, excuse->why),
+                              Phrase("{}; {}", what, excuse->why),
                               {},
                               1,
                               std::move(facts)},

@@ -8,7 +8,7 @@
 #include "scenarios/common/disk_damage.h"
 #include "scenarios/database/checkers/checkers.h"
 #include "sim/base/cached_map.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -38,7 +38,7 @@ class RowsFollowTheirVersions : public SelectiveChecker {
       auto& row = server.tables[inserted->table][inserted->key];
       if (row.exists) {
         findings.violation("C-INV-81",
-                           format("{}: {} is inserted with the same key as the existing row {}",
+                           Phrase("{}: {} is inserted with the same key as the existing row {}",
                                   inserted->table, to_text(inserted->row), to_text(row.image)));
       }
       row = {inserted->commit, inserted->row, true};
@@ -69,7 +69,7 @@ class RowsFollowTheirVersions : public SelectiveChecker {
 
   void at_end(const Ending&, Findings& findings) override {
     findings.promise("C-INV-80",
-                     format("{} row changes, each made to the last committed version", changes_));
+                     Phrase("{} row changes, each made to the last committed version", changes_));
   }
 
  private:
@@ -94,11 +94,11 @@ class RowsFollowTheirVersions : public SelectiveChecker {
     if (known == table.end()) return;  // from before the run
     if (known->second.exists && is_same(known->second.image, before)) return;
     findings.violation(
-        "C-INV-80", format("{}: a change starts from {}, but {}", name, to_text(before),
+        "C-INV-80", Phrase("{}: a change starts from {}, but {}", name, to_text(before),
                            known->second.exists
-                               ? format("commit {} had written {}", known->second.commit,
+                               ? Phrase("commit {} had written {}", known->second.commit,
                                         to_text(known->second.image))
-                               : format("commit {} had deleted that row", known->second.commit)));
+                               : Phrase("commit {} had deleted that row", known->second.commit)));
   }
 
   /// What the settings let a power loss take is unknown from here on.

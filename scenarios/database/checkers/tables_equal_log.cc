@@ -11,6 +11,7 @@
 #include "scenarios/database/checkers/checkers.h"
 #include "scenarios/database/excuses.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -23,13 +24,13 @@ class LogReplay {
       : engine_(std::move(settings), {.now = [] { return WallTime{}; }}), applier_(engine_) {}
 
   /// How its tables differ from those, once it has all the groups; empty where they do not.
-  std::string difference(const std::vector<database::GroupLogged>& groups,
-                         const std::vector<database::TableSum>& tables) {
+  Phrase difference(const std::vector<database::GroupLogged>& groups,
+                    const std::vector<database::TableSum>& tables) {
     for (; applied_ < groups.size(); ++applied_) {
       ByteView bytes = *groups[applied_].events;
       while (const auto event = database::take_event(bytes)) {
         if (const auto status = applier_.apply(*event); !status.ok())
-          return format("GTID {} cannot be applied: {}", groups[applied_].gtid,
+          return Phrase("GTID {} cannot be applied: {}", groups[applied_].gtid,
                         to_string(status.error()));
       }
     }
@@ -39,12 +40,12 @@ class LogReplay {
     const bool is_only_in_log =
         own == tables.end() || (other != replayed.end() && other->table < own->table);
     scopes_ = {report::table_scope(is_only_in_log ? other->table : own->table)};
-    if (is_only_in_log) return format("the table {} exists only in the binary log", other->table);
+    if (is_only_in_log) return Phrase("the table {} exists only in the binary log", other->table);
     if (other == replayed.end() || own->table != other->table)
-      return format("the table {} is missing from the binary log", own->table);
+      return Phrase("the table {} is missing from the binary log", own->table);
     if (own->rows == other->rows)
-      return format("{} has different contents after a replay of the log", own->table);
-    return format("{} has {} rows, but a replay of the log gives {}", own->table, own->rows,
+      return Phrase("{} has different contents after a replay of the log", own->table);
+    return Phrase("{} has {} rows, but a replay of the log gives {}", own->table, own->rows,
                   other->rows);
   }
 
@@ -80,7 +81,7 @@ class TablesEqualTheirLog : public Checker {
   void at_end(const Ending&, Findings& findings) override {
     findings.promise(
         "C-INV-80",
-        format("{} comparisons of tables with a replay of their binary log", comparisons_));
+        Phrase("{} comparisons of tables with a replay of their binary log", comparisons_));
   }
 
  private:
@@ -117,11 +118,11 @@ class TablesEqualTheirLog : public Checker {
     const bool may_have_lost = (server.has_restarted && summed.flush_log_at_commit == 0) ||
                                (server.has_lost_power && !is_safe);
     server.has_restarted = server.has_lost_power = false;
-    const std::string difference = server.replay->difference(server.groups, summed.tables);
+    const Phrase difference = server.replay->difference(server.groups, summed.tables);
     if (difference.empty()) return;
     server.has_parted = true;
     const auto what =
-        format("the tables of {} do not match its binary log: {}", event.node_name, difference);
+        Phrase("the tables of {} do not match its binary log: {}", event.node_name, difference);
     const auto& scopes = server.replay->scopes();
     if (server.unlogged) {
       Breach breach{"C-INV-80", Harm::loss, what, scopes, 1, {*server.unlogged}};

@@ -10,7 +10,7 @@
 #include "scenarios/database/checkers/checkers.h"
 #include "scenarios/database/excuses.h"
 #include "scenarios/database/workloads/sql_workload.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -24,7 +24,7 @@ class CommittedTransactionsSurvive : public StepChecker {
     damage_.on_fact(event);
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("C-DB-62", format("{} transactions committed", transactions_));
+    findings.promise("C-DB-62", Phrase("{} transactions committed", transactions_));
   }
 
  private:
@@ -44,11 +44,11 @@ class CommittedTransactionsSurvive : public StepChecker {
       judge_answer(*answered, std::string(event.node_name), findings);
     } else if (const auto* told = event.as<ChangeAnsweredOutside>()) {
       judge_answer({told->server, told->rows},
-                   format("connection {} of {}", told->connection, told->server), findings);
+                   Phrase("connection {} of {}", told->connection, told->server), findings);
     } else if (const auto* recovered = event.as<database::Recovered>()) {
       const auto last = last_.find(std::string(event.node_name));
       if (last == last_.end() || recovered->last_commit >= last->second.commit) return;
-      const auto what = format("{} recovered only up to commit {}, but commit {} was durable",
+      const auto what = Phrase("{} recovered only up to commit {}, but commit {} was durable",
                                event.node_name, recovered->last_commit, last->second.commit);
       if (damage_.has_struck(event.node_name)) {
         findings.breach({"C-DB-62", Harm::loss, what, {}, 1, {last->second.fact}},
@@ -62,14 +62,15 @@ class CommittedTransactionsSurvive : public StepChecker {
 
   // A client asks for one thing after another, so that its own transaction is among those that were
   // committed since it was answered last.
-  void judge_answer(const ChangeAnswered& fact, const std::string& client, Findings& findings) {
+  void judge_answer(const ChangeAnswered& fact, const Phrase& client, Findings& findings) {
     const auto commits = commits_[fact.server];
     auto& known = known_[client];
     if (commits <= known) {
-      findings.violation(
-          "C-DB-61", format("{} reports to {} that {} row{} changed, but has committed nothing "
-                            "since its previous response to that client",
-                            fact.server, client, fact.rows, fact.rows == 1 ? " was" : "s were"));
+      findings.violation("C-DB-61",
+                         Phrase("{} reports to {} that {} row{} changed, but has committed nothing "
+                                "since its previous response to that client",
+                                fact.server, client, fact.rows,
+                                fact.rows == 1 ? Phrase(" was") : Phrase("s were")));
     }
     known = commits;
   }

@@ -10,6 +10,7 @@
 #include "scenarios/database/views/observed_database.h"
 #include "scenarios/database/views/postgres_state.h"
 #include "sim/base/hot.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -115,14 +116,15 @@ void Server::on_definition(const sim::TraceEvent& event) {
   } else if (const auto* real = event.as<RealDatabaseOpened>()) {
     observed_ = real->observed;
   } else if (observed_ && event.as<database::Recovered>() != nullptr) {
-    lose_commits_after(
-        event.as<database::Recovered>()->last_commit.value(),
-        {Column::lost, observed_->loss, name_ + " restarted without its last commits", event.id});
+    lose_commits_after(event.as<database::Recovered>()->last_commit.value(),
+                       {Column::lost, observed_->loss,
+                        Phrase("{} restarted without its last commits", name_), event.id});
   } else if (postgres_ && event.as<database::Recovered>() != nullptr) {
     const auto last = event.as<database::Recovered>()->last_commit.value();
     const auto outcome = [&](const Grant& grant) {
       return Outcome{Column::lost, entry_of(grant),
-                     grant ? grant.why : name_ + " restarted without its last commits", event.id};
+                     grant ? grant.why : Phrase("{} restarted without its last commits", name_),
+                     event.id};
     };
     // Each commit has its own cause, and one that no client was told of is no loss.
     Outcome why;
@@ -144,9 +146,9 @@ void Server::on_definition(const sim::TraceEvent& event) {
             ? AllowedBy(causes::unsynced_binary_log, format("sync_binlog={}", sync_binlog_))
         : has_disk_faults_ ? causes::disk_fault
                            : causes::none;
-    lose_commits_after(
-        recovered->last_commit.value(),
-        {Column::lost, allowed_by, name_ + " restarted without its last commits", event.id});
+    lose_commits_after(recovered->last_commit.value(),
+                       {Column::lost, allowed_by,
+                        Phrase("{} restarted without its last commits", name_), event.id});
     created_.clear();
   } else if (const auto* opened = event.as<database::LogOpened>()) {
     open_log(*opened, event.id);
@@ -178,13 +180,13 @@ void Server::open_log(const database::LogOpened& opened, sim::EventId fact) {
   const auto reached = gtid_sequence(std::exchange(last_gtid_, opened.gtid));
   const auto kept = static_cast<std::uint64_t>(opened.sequence);
   if (reached == 0) return;
-  const auto why = [fact](AllowedBy cause, std::string text) {
+  const auto why = [fact](AllowedBy cause, Phrase text) {
     return Outcome{Column::lost, std::move(cause), std::move(text), fact};
   };
-  const auto cut = format("{} lost the tail of its binary log in a crash", name_);
+  const auto cut = Phrase("{} lost the tail of its binary log in a crash", name_);
   if (opened.why != "start") {
     log_damages_.push_back({why(opened.why == "reset" ? causes::reset_log : causes::lost_disk,
-                                format("the binary log of {} was reset", name_)),
+                                Phrase("the binary log of {} was reset", name_)),
                             0, reached, last_position_});
     positions_.clear();
   } else if (kept < reached && sync_binlog_ != 1) {
@@ -254,7 +256,7 @@ LOGQUAKE_HOT void Server::change(const std::string& table, const std::string& ke
 }
 
 void Server::lose_disk(sim::EventId fact) {
-  lose_commits_after(0, {Column::lost, causes::lost_disk, name_ + " lost its disk", fact});
+  lose_commits_after(0, {Column::lost, causes::lost_disk, Phrase("{} lost its disk", name_), fact});
 }
 
 void Server::lose_commits_after(std::int64_t commit, const Outcome& why) {
@@ -404,9 +406,10 @@ report::Flow Server::commit_flow() const {
     last = postgres_ ? postgres_->inspector()->last_commit() : engine()->last_commit();
   for (const auto& [commit, rows] : rows_) {
     if (!last) {
-      count(flow, pending(name_ + " is down"), rows);
+      count(flow, pending(Phrase("{} is down", name_)), rows);
     } else if (commit > last->value()) {
-      count(flow, {Column::lost, causes::none, name_ + " does not have these commits"}, rows);
+      count(flow, {Column::lost, causes::none, Phrase("{} does not have these commits", name_)},
+            rows);
     } else {
       count(flow, {}, rows);
     }

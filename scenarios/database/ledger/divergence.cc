@@ -4,7 +4,7 @@
 
 #include "models/database/replication_facts.h"
 #include "scenarios/database/excuses.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::ledger {
@@ -38,7 +38,7 @@ Divergence::Table Divergence::rows_of(const std::string& table, const Server& pr
                                       const Server& replica) const {
   const auto& edits = edits_of(replica);
   const auto& original = primary.history(table).keys;
-  const auto earlier = format("they were written before {} got its position in the log of {}",
+  const auto earlier = Phrase("they were written before {} got its position in the log of {}",
                               replica.name(), primary.name());
   Table found;
   for (const auto& [key, row] : original) {
@@ -48,13 +48,13 @@ Divergence::Table Divergence::rows_of(const std::string& table, const Server& pr
         return !primary.is_logged_after(change.commit, end);
       };
       if (edits_of(primary).unlogged.contains(change.commit)) {
-        found.rows[key] = primary.name() + " has changes that are not in its binary log";
+        found.rows[key] = Phrase("{} has changes that are not in its binary log", primary.name());
       } else if (group != nullptr && edits.skipped.contains(group->gtid)) {
-        found.rows[key] = format("{} has skipped GTID {}", replica.name(), group->gtid);
+        found.rows[key] = Phrase("{} has skipped GTID {}", replica.name(), group->gtid);
       } else if (const auto* damage = primary.log_damage(change)) {
         found.rows[key] = damage->why;
       } else if (group != nullptr && std::ranges::any_of(edits_of(primary).lost_ends, reaches)) {
-        found.rows[key] = primary.name() + " lost its disk, and used their GTIDs again";
+        found.rows[key] = Phrase("{} lost its disk, and used their GTIDs again", primary.name());
       } else if (change.fact < edits.positioned) {
         found.rows[key] = earlier;
       }
@@ -67,7 +67,7 @@ Divergence::Table Divergence::rows_of(const std::string& table, const Server& pr
     for (const auto& change : row.changes) {
       if (change.fact < edits.positioned) found.rows.emplace(key, earlier);
       if (edits.local.contains(change.commit))
-        found.rows[key] = replica.name() + " was written to directly";
+        found.rows[key] = Phrase("{} was written to directly", replica.name());
     }
     if (const auto& lost = row.lost_commit;
         lost && (lost->allowed_by.is(causes::lost_disk) || lost->allowed_by.is(causes::disk_fault)))
@@ -75,15 +75,15 @@ Divergence::Table Divergence::rows_of(const std::string& table, const Server& pr
     // A replica can get a transaction before the primary has completed its commit.
     if (has_lost_data &&
         row.changes.size() > (original.contains(key) ? original.at(key).changes.size() : 0))
-      found.rows.emplace(key, primary.name() + " lost commits that it had replicated");
+      found.rows.emplace(key, Phrase("{} lost commits that it had replicated", primary.name()));
   }
   const auto& copy = replica.history(table);
   const auto& source = primary.history(table);
   if (edits.local.contains(0) && (copy.was_emptied || copy.was_redefined)) {
-    found.whole = replica.name() + " was written to directly";
+    found.whole = Phrase("{} was written to directly", replica.name());
   } else if ((source.columns != copy.columns || source.was_emptied || copy.was_emptied) &&
              (has_lost_data || !edits.skipped.empty() || edits_of(primary).unlogged.contains(0))) {
-    found.whole = format("{} and {} did not run the same DDL", primary.name(), replica.name());
+    found.whole = Phrase("{} and {} did not run the same DDL", primary.name(), replica.name());
   }
   // Without a primary key the rows of two servers cannot be told apart.
   if (primary.key_columns(table).empty() && !found.rows.empty())

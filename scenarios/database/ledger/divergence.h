@@ -7,14 +7,15 @@
 #include <string>
 
 #include "scenarios/database/ledger/databases.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 
 class Divergence {
  public:
   struct Table {
-    std::string whole;                        // why any row may differ; empty if only `rows` may
-    std::map<std::string, std::string> rows;  // the reason, by key
+    Phrase whole;                        // why any row may differ; empty if only `rows` may
+    std::map<std::string, Phrase> rows;  // the reason, by key
   };
 
   void on_fact(const sim::TraceEvent& event);

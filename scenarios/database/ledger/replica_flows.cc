@@ -6,6 +6,7 @@
 #include "models/database/replication_facts.h"
 #include "models/database/values/sql_error.h"
 #include "scenarios/database/excuses.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 
@@ -62,14 +63,14 @@ void ReplicaFlows::promote(const std::string& replica, const std::string& positi
   const auto [rows, missing] = primary->logged_rows(position);
   report::Flow flow{.kind = report::PipelineStage::replicate,
                     .from = primary->name(),
-                    .to = replica + " (promoted)",
+                    .to = Phrase("{} (promoted)", replica),
                     .unit = "committed row change",
                     .scopes = primary->commit_flow().scopes,
                     .total = rows};
   count(flow, {}, rows - missing);
   count(flow,
         {Column::lost, causes::promoted_laggard,
-         format("{} was promoted before it had applied them", replica), fact},
+         Phrase("{} was promoted before it had applied them", replica), fact},
         missing);
   failovers_.push_back(std::move(flow));
 }
@@ -97,7 +98,7 @@ report::Flow ReplicaFlows::compare(const Server& primary, const Server& replica,
                     .unit = "row"};
   for (const auto& name : primary.table_names()) flow.scopes.push_back(report::table_scope(name));
   if (!primary.engine() || !replica.engine()) {
-    flow.not_checked = (primary.engine() ? replica : primary).name() + " is down";
+    flow.not_checked = Phrase("{} is down", (primary.engine() ? replica : primary).name());
     return flow;
   }
   for (const auto& name : primary.table_names()) {
@@ -118,11 +119,11 @@ report::Flow ReplicaFlows::compare(const Server& primary, const Server& replica,
         (table.schema.primary_key() == nullptr && std::ranges::any_of(history.keys, is_behind));
     const auto diverged = divergence_.rows_of(name, primary, replica);
     const auto why = [&](const std::string& key, Column column) {
-      if (!has_settled) return pending(replica.name() + " has not applied them yet");
+      if (!has_settled) return pending(Phrase("{} has not applied them yet", replica.name()));
       const auto row = history.keys.find(key);
       auto outcome = why_different(
           replica.name(), is_all_behind || (row != history.keys.end() && is_behind(*row)),
-          diverged.rows.contains(key) ? diverged.rows.at(key) : diverged.whole);
+          diverged.rows.contains(key) ? Phrase(diverged.rows.at(key)) : diverged.whole);
       if (outcome.column == Column::lost) outcome.column = column;
       return outcome;
     };
@@ -149,14 +150,14 @@ bool ReplicaFlows::is_unapplied(const Server& primary, const std::string& replic
 }
 
 Outcome ReplicaFlows::why_different(const std::string& replica, bool is_behind,
-                                    const std::string& diverged) const {
+                                    const Phrase& diverged) const {
   const auto& state = lag_->servers().at(replica);
   const auto excuse = lag_->excuse(replica);
   const auto stop = stops_.find(replica);
   const auto fact = stop == stops_.end() ? sim::EventId() : stop->second;
   if (is_behind && !state.runs && state.trouble.empty())
-    return {Column::lost, causes::stopped_replica, "replication was stopped and not started again",
-            fact};
+    return {Column::lost, causes::stopped_replica,
+            Phrase("replication was stopped and not started again"), fact};
   if (is_behind && !state.runs) {
     // The primary may refuse a replica for many reasons, but a row only conflicts after a divergence.
     constexpr auto refused =
@@ -168,9 +169,9 @@ Outcome ReplicaFlows::why_different(const std::string& replica, bool is_behind,
   }
   if (excuse && !diverged.empty()) return {Column::lost, causes::diverged_replica, diverged};
   if (state.runs && lag_->behind(state.primary, state.position) > 0)
-    return pending(replica + " has not applied them yet");
+    return pending(Phrase("{} has not applied them yet", replica));
   return {Column::lost, causes::none,
-          "the replica has applied their transactions but still differs"};
+          Phrase("the replica has applied their transactions but still differs")};
 }
 
 }  // namespace logquake::scenario::ledger

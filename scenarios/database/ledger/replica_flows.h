@@ -9,6 +9,7 @@
 #include "scenarios/database/ledger/databases.h"
 #include "scenarios/database/ledger/divergence.h"
 #include "scenarios/database/views/replica_lag.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario::ledger {
@@ -29,8 +30,7 @@ class ReplicaFlows {
   void promote(const std::string& replica, const std::string& position, sim::EventId fact);
   report::Flow compare(const Server& primary, const Server& replica, bool has_settled) const;
   bool is_unapplied(const Server& primary, const std::string& replica, const KeyHistory& row) const;
-  Outcome why_different(const std::string& replica, bool is_behind,
-                        const std::string& diverged) const;
+  Outcome why_different(const std::string& replica, bool is_behind, const Phrase& diverged) const;
 
   const Databases& databases_;
   sim::SharedView<ReplicaLag> lag_;

@@ -6,7 +6,7 @@
 #include "models/database/server/my_cnf.h"
 #include "models/database/server/server.h"
 #include "scenarios/common/database_users.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -28,7 +28,7 @@ Link sql_link(const SqlWorkload& workload, const ClusterSettings& cluster,
               const Pipeline& pipeline) {
   const auto database =
       database_key(cluster, workload.connection.address.host, workload.connection.database);
-  Link link{Link::Kind::producer, "clients of " + database};
+  Link link{Link::Kind::producer, Phrase("clients of {}", database)};
   for (const auto& [id, store] : pipeline.stores) {
     if (id.kind != StoreId::Kind::table || !id.name.starts_with(database + ".")) continue;
     const auto table = id.name.substr(id.name.rfind('.') + 1);

@@ -14,6 +14,7 @@
 #include "scenarios/common/cause.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 
@@ -29,8 +30,8 @@ struct LogMark {
 struct ObservedTable {
   database::TableSchema schema{};
   std::map<std::string, database::RowImage> rows{};
-  bool is_volatile = false;       // a crash empties it: UNLOGGED, or ENGINE=MEMORY
-  std::string why_log_differs{};  // from the changes of its rows; empty if it does not
+  bool is_volatile = false;  // a crash empties it: UNLOGGED, or ENGINE=MEMORY
+  Phrase why_log_differs{};  // from the changes of its rows; empty if it does not
 };
 
 /// All that changed between two readings: one transaction, or a few that committed together.

@@ -7,7 +7,7 @@
 #include "scenarios/common/disk_damage.h"
 #include "scenarios/common/named_machines.h"
 #include "scenarios/database/excuses.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 
@@ -24,12 +24,12 @@ void PostgresState::on_fact(const sim::TraceEvent& event) {
     if (dark != nullptr && dark->node == name) {
       server.power_loss = event.id;
       if (server.synced < server.flushed && !damage_)
-        damage_ = {&excuses::pg_fsync_off, name + " lost power", {event.id}};
+        damage_ = {&excuses::pg_fsync_off, Phrase("{} lost power", name), {event.id}};
     } else if ((wiped != nullptr && wiped->node == name) ||
                (fault != nullptr && DiskDamage::is_lie(*fault) && concerns(*fault, name))) {
       damaged_disks_[name] = event.id;
       damage_ = {
-          &excuses::damaged_database_disk, "the disk of " + name + " was damaged", {event.id}};
+          &excuses::damaged_database_disk, Phrase("the disk of {} was damaged", name), {event.id}};
     } else if (event.node_name == name) {
       on_server_fact(event, server);
     }
@@ -61,8 +61,9 @@ void PostgresState::on_server_fact(const sim::TraceEvent& event, Member& server)
   } else if (const auto* promoted = event.as<postgres::Promoted>()) {
     if (event.node_name == primary_) return;
     if (std::exchange(timeline_, promoted->timeline) >= promoted->timeline)
-      damage_ = {
-          &excuses::pg_diverged_standby, "a standby on an old timeline was promoted", {event.id}};
+      damage_ = {&excuses::pg_diverged_standby,
+                 Phrase("a standby on an old timeline was promoted"),
+                 {event.id}};
     members_[primary_].is_replaced = true;
     replaced_ = std::exchange(primary_, event.node_name);
     promotion_ = event.id;
@@ -90,21 +91,23 @@ Grant PostgresState::why_lost(const Commit& commit) const {
   const auto& now = member(primary_);
   const auto& writer = replaced_.empty() ? primary_ : replaced_;
   if (commit.synchronous_commit == "off" && commit.end_lsn > member(writer).flushed)
-    return {&excuses::pg_asynchronous_commit, writer + " went down before it had flushed the WAL"};
+    return {&excuses::pg_asynchronous_commit,
+            Phrase("{} went down before it had flushed the WAL", writer)};
   if (!replaced_.empty() && commit.end_lsn > now.reported) {
     return {&excuses::pg_lagging_standby,
-            format("{} was promoted before it had received the WAL of {}", primary_, writer),
+            Phrase("{} was promoted before it had received the WAL of {}", primary_, writer),
             {promotion_}};
   }
   if (now.power_loss != sim::EventId() && commit.end_lsn > now.synced &&
       commit.end_lsn <= now.flushed) {
-    return {&excuses::pg_fsync_off,
-            writer + " lost power before its WAL was on disk; real tables may also be corrupt",
-            {now.power_loss}};
+    return {
+        &excuses::pg_fsync_off,
+        Phrase("{} lost power before its WAL was on disk; real tables may also be corrupt", writer),
+        {now.power_loss}};
   }
   if (const auto disk = damaged_disks_.find(primary_); disk != damaged_disks_.end())
     return {&excuses::damaged_database_disk,
-            "the disk of " + primary_ + " was damaged",
+            Phrase("the disk of {} was damaged", primary_),
             {disk->second}};
   return replaced_.empty() ? Grant{} : damage_;  // the standby may have had other WAL at these LSNs
 }

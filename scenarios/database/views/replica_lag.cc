@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "scenarios/database/excuses.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -14,10 +15,10 @@ void ReplicaLag::on_fact(const sim::TraceEvent& event) {
 }
 
 void ReplicaLag::as_primary(const sim::TraceEvent& event) {
-  const auto spoil = [&](std::string_view why, const scenario::Excuse& entry) {
+  const auto spoil = [&](const Phrase& why, const scenario::Excuse& entry) {
     auto& unsound = of(event).log_is_unsound;
     if (!unsound)
-      unsound = Excuse{format("{} {}", event.node_name, why), std::string(entry.clause), &entry};
+      unsound = Excuse{Phrase("{} {}", event.node_name, why), std::string(entry.clause), &entry};
   };
   if (const auto* group = event.as<database::GroupLogged>()) {
     of(event).logged.push_back(group->gtid);
@@ -27,35 +28,36 @@ void ReplicaLag::as_primary(const sim::TraceEvent& event) {
   } else if (const auto* opened = event.as<database::LogOpened>()) {
     auto& logged = of(event).logged;
     if (opened->why != "start" && !logged.empty())
-      spoil("reset its binary log", excuses::reset_binary_log);
+      spoil(Phrase("reset its binary log"), excuses::reset_binary_log);
     if (opened->why == "start" && !of(event).survives_crashes)
-      spoil("crashed with innodb_flush_log_at_trx_commit=0", excuses::unsynced_commit);
+      spoil(Phrase("crashed with innodb_flush_log_at_trx_commit=0"), excuses::unsynced_commit);
     if (damage_.has_struck(event.node_name))
-      spoil("has a damaged disk", excuses::damaged_database_disk);
+      spoil(Phrase("has a damaged disk"), excuses::damaged_database_disk);
     while (!logged.empty() && logged.back() != opened->gtid) logged.pop_back();
   } else if (event.as<sim::NodeLostPower>() != nullptr) {
     if (!of(event).survives_power_losses)
-      spoil("lost power and does not sync its logs at every commit", excuses::unsynced_commit);
+      spoil(Phrase("lost power and does not sync its logs at every commit"),
+            excuses::unsynced_commit);
   } else if (event.as<database::ChangeUnlogged>() != nullptr) {
-    spoil("has changes that are not in its binary log", excuses::unlogged_change);
+    spoil(Phrase("has changes that are not in its binary log"), excuses::unlogged_change);
   }
 }
 
 void ReplicaLag::as_replica(const sim::TraceEvent& event) {
-  const auto part = [&](std::string_view why, const scenario::Excuse& entry) {
+  const auto part = [&](const Phrase& why, const scenario::Excuse& entry) {
     auto& own = of(event).has_its_own;
     if (!own)
-      own = Excuse{format("{} {}", event.node_name, why), std::string(entry.clause), &entry};
+      own = Excuse{Phrase("{} {}", event.node_name, why), std::string(entry.clause), &entry};
   };
   if (const auto* steered = event.as<database::ReplicaSteered>()) {
     Server& replica = of(event);
     const bool is_new = replica.primary != steered->primary && !steered->primary.empty();
     if (is_new && (!replica.logged.empty() || !steered->position.empty()))
-      part("had data before it started replicating from " + steered->primary,
+      part(Phrase("had data before it started replicating from {}", steered->primary),
            excuses::earlier_data);
-    if (steered->moved) part("had its position set manually", excuses::edited_replica);
+    if (steered->moved) part(Phrase("had its position set manually"), excuses::edited_replica);
     if (damage_.has_struck(event.node_name))
-      part("has a damaged disk", excuses::damaged_database_disk);
+      part(Phrase("has a damaged disk"), excuses::damaged_database_disk);
     replica.primary = steered->primary;
     replica.position = steered->position;
     replica.runs = steered->runs;
@@ -63,14 +65,15 @@ void ReplicaLag::as_replica(const sim::TraceEvent& event) {
   } else if (const auto* applied = event.as<database::GroupApplied>()) {
     of(event).position = applied->gtid;
     of(event).trouble.clear();
-    if (applied->skipped) part("has skipped GTID " + applied->gtid, excuses::edited_replica);
+    if (applied->skipped)
+      part(Phrase("has skipped GTID {}", applied->gtid), excuses::edited_replica);
   } else if (const auto* summed = event.as<database::ReplicaSummed>()) {
     of(event).summed_at = summed->position;
   } else if (const auto* failed = event.as<database::ReplicaFailed>()) {
     of(event).trouble = failed->message;
     if (failed->stops) of(event).runs = false;
   } else if (event.as<database::ReplicaWritten>() != nullptr) {
-    part("was written to directly", excuses::edited_replica);
+    part(Phrase("was written to directly"), excuses::edited_replica);
   }
 }
 
@@ -89,9 +92,9 @@ std::int64_t ReplicaLag::behind(const std::string& primary, const std::string& p
   return std::find(logged.rbegin(), logged.rend(), position) - logged.rbegin();
 }
 
-std::vector<std::pair<std::string, std::string>> ReplicaLag::lagging(
+std::vector<std::pair<std::string, Phrase>> ReplicaLag::lagging(
     const std::set<std::string>& except) const {
-  std::vector<std::pair<std::string, std::string>> lines;
+  std::vector<std::pair<std::string, Phrase>> lines;
   for (const auto& [name, replica] : servers_) {
     if (!replica.runs || except.contains(name)) continue;
     const std::int64_t groups = behind(replica.primary, replica.position);
@@ -100,11 +103,11 @@ std::vector<std::pair<std::string, std::string>> ReplicaLag::lagging(
                          groups == std::ssize(servers_.at(replica.primary).logged) &&
                          !replica.position.empty();
     if (groups > 0 && !is_lost) {
-      lines.emplace_back(format("{} has a replication lag of {} transactions behind {}", name,
+      lines.emplace_back(Phrase("{} has a replication lag of {} transactions behind {}", name,
                                 groups, replica.primary),
                          replica.trouble);
     } else if (replica.summed_at != replica.position && !replica.position.empty()) {
-      lines.emplace_back(format("{} has not yet been compared with {}", name, replica.primary), "");
+      lines.emplace_back(Phrase("{} has not yet been compared with {}", name, replica.primary), "");
     }
   }
   return lines;

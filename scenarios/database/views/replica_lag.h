@@ -12,13 +12,14 @@
 #include "harness/scenario/excuse.h"
 #include "models/database/replication_facts.h"
 #include "scenarios/common/disk_damage.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
 class ReplicaLag {
  public:
   struct Excuse {
-    std::string why;
+    Phrase why;
     std::string clause;
     const scenario::Excuse* entry = nullptr;  // of the catalogue
   };
@@ -45,7 +46,7 @@ class ReplicaLag {
   /// How many groups of the primary's log come behind the position.
   std::int64_t behind(const std::string& primary, const std::string& position) const;
   /// For each replica that runs and has yet to catch up: a line, and what it has met.
-  std::vector<std::pair<std::string, std::string>> lagging(
+  std::vector<std::pair<std::string, Phrase>> lagging(
       const std::set<std::string>& except = {}) const;
 
  private:

@@ -1,6 +1,6 @@
 #include "scenarios/database/views/vanished_clients.h"
 
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -39,7 +39,7 @@ bool VanishedClients::is_vanished(const Name& name, const std::string& host) con
 VanishedClient VanishedClients::describe(const Name& name, const Obstruction& obstruction) const {
   return {.server = name.first,
           .connection = name.second,
-          .why = format("{} keeps {} locked for connection {} from {}, which lost power: the "
+          .why = Phrase("{} keeps {} locked for connection {} from {}, which lost power: the "
                         "server cannot detect that the client is gone (C-DB-91)",
                         name.first, obstruction.table, name.second, obstruction.host),
           .facts = {power_losses_.at(obstruction.host), obstruction.wait}};

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "models/database/facts.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -17,7 +18,7 @@ namespace logquake::scenario {
 struct VanishedClient {
   std::string server;  // the database's machine
   std::uint32_t connection = 0;
-  std::string why;                    // in words
+  Phrase why;                         // in words
   std::vector<sim::EventId> facts{};  // that say so
 };
 

@@ -5,7 +5,7 @@
 
 #include "scenarios/common/client_inbox.h"
 #include "scenarios/database/workloads/sql_workload.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/injector.h"
 #include "sim/trace/shared_view.h"
 
@@ -55,20 +55,20 @@ std::vector<Pending> DatabaseWorld::pending() const {
   return pending;
 }
 
-std::vector<std::string> idle_statements(const KafkaPlan& plan, const Loads& loads) {
+std::vector<Phrase> idle_statements(const KafkaPlan& plan, const Loads& loads) {
   const auto with_error = [](const std::string& error) {
     return error.empty() ? "" : ": " + error;
   };
-  std::vector<std::string> lines;
+  std::vector<Phrase> lines;
   for (std::size_t at = 0; at < loads.size(); ++at) {
     if (loads[at]->inbox && !loads[at]->inbox->was_used()) continue;
     const auto& database = plan.sql[at].connection.database;
     if (loads[at]->parts.empty())
       lines.push_back(
-          format("no statement on {} was executed{}", database, with_error(loads[at]->trouble)));
+          Phrase("no statement on {} was executed{}", database, with_error(loads[at]->trouble)));
     for (const auto& [statement, part] : loads[at]->parts) {
       if (part.done == 0 && !lacks_replica_identity(part.trouble))
-        lines.push_back(format("{} of {} statements on {} failed{} ({})", part.failed, part.failed,
+        lines.push_back(Phrase("{} of {} statements on {} failed{} ({})", part.failed, part.failed,
                                database, with_error(part.trouble), statement));
     }
   }

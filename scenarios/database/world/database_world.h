@@ -10,11 +10,12 @@
 #include "scenarios/common/store_world.h"
 #include "scenarios/database/views/replica_lag.h"
 #include "scenarios/database/views/vanished_clients.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
 /// The statements of the plan's SQL workloads that never succeeded, a line for each.
-std::vector<std::string> idle_statements(const KafkaPlan& plan, const Loads& loads);
+std::vector<Phrase> idle_statements(const KafkaPlan& plan, const Loads& loads);
 
 class DatabaseWorld : public StoreWorld {
  public:
@@ -32,9 +33,7 @@ class DatabaseWorld : public StoreWorld {
   void healed(const std::set<std::string>& gone) override;
   bool has_work_in_flight() const override;
   std::vector<Pending> pending() const override;
-  std::vector<std::string> idle() const override {
-    return idle_statements(plan_, clients_.progress());
-  }
+  std::vector<Phrase> idle() const override { return idle_statements(plan_, clients_.progress()); }
   std::vector<report::Timing> timings(const std::vector<report::Flow>& flows) const override;
   std::map<std::string, std::int64_t> counts() const override { return clients_.counts(); }
   Loads clients() const override { return clients_.progress(); }

@@ -20,6 +20,7 @@
 #include "scenarios/user_programs/workloads/start_up_facts.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 #include "sim/injector.h"
 
@@ -58,14 +59,14 @@ class EffectsChecker : public Checker {
     const auto& observation = result.observation;
     if (!ending.pending.empty() && !ending.healed)
       return findings.doubt(not_checked,
-                            "the effects cannot be compared: " + ending.pending.front());
+                            Phrase("the effects cannot be compared: {}", ending.pending.front()));
     if (!observation.unreadable.empty())
       return findings.doubt(not_checked, observation.unreadable.front());
     if (!observation.failed_setup.empty())
-      return findings.doubt(not_checked, "the setup fails: " + observation.failed_setup);
+      return findings.doubt(not_checked, Phrase("the setup fails: {}", observation.failed_setup));
     if (result.may_blame_preparation())
       return findings.doubt(
-          not_checked, format("the effects differ, but a fault struck in the first {} s, while the "
+          not_checked, Phrase("the effects differ, but a fault struck in the first {} s, while the "
                               "inputs were prepared; `logquake test` aims its faults after that",
                               observation.first_input / 1s + 1));
     findings.deviate(
@@ -74,12 +75,12 @@ class EffectsChecker : public Checker {
       return each.is_judged && each.is_acknowledged;
     });
     if (std::ranges::none_of(plan_.inputs, &Input::is_checked)) {
-      findings.doubt(no_work, "no input has an effect that is checked");
+      findings.doubt(no_work, Phrase("no input has an effect that is checked"));
     } else if (judged == 0) {
-      findings.doubt(no_work, "no input was acknowledged");
+      findings.doubt(no_work, Phrase("no input was acknowledged"));
     } else {
       findings.promise(
-          "", format("the effects of {} compared", report::counted(judged, "acknowledged input")));
+          "", Phrase("the effects of {} compared", report::counted(judged, "acknowledged input")));
     }
   }
 
@@ -199,7 +200,7 @@ class EffectsWorld : public World {
   report::Flow flow_of(const Input& input, bool has_settled) const {
     report::Flow flow{.kind = report::PipelineStage::leads_to,
                       .from = input.title(),
-                      .to = "its effects",
+                      .to = Phrase("its effects"),
                       .unit = "input"};
     if (!input.sample.topic.empty()) flow.scopes.push_back(report::topic_scope(input.sample.topic));
     for (const auto& effect : input.effects) {

@@ -15,7 +15,7 @@
 #include "scenarios/common/named_machines.h"
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -68,8 +68,8 @@ class AnswersComeInTime : public Checker {
 
   void at_end(const Ending&, Findings& findings) override {
     if (answer_.count > 0) judge_answer(findings);
-    findings.promise("K-REP-26", format("{} produce responses, each sent within {} of being ready",
-                                        answers_, to_text(times_.to_producers)));
+    findings.promise("K-REP-26", Phrase("{} produce responses, each sent within {} of being ready",
+                                        answers_, times_.to_producers));
   }
 
  private:
@@ -138,16 +138,16 @@ class AnswersComeInTime : public Checker {
     if (is_awaited && event.at - std::max(append->second, partition.settled_at) > times_.in_peace) {
       return findings.violation(
           "K-REP-26",
-          format(
+          Phrase(
               "{}: broker {} has not committed offset {} within {}, although no fault is in effect",
-              fact.partition, fact.broker, fact.last_offset, to_text(event.at - append->second)));
+              fact.partition, fact.broker, fact.last_offset, event.at - append->second));
     }
     const auto ready = passed_at(partition, fact.last_offset);
     if (ready == Instant::max() || !is_late(std::string(event.node_name), ready, event.at)) return;
-    findings.violation("K-REP-26", format("{}: broker {} lets a produce request time out, although "
-                                          "everything up to offset {} was committed {} earlier",
-                                          fact.partition, fact.broker, fact.last_offset,
-                                          to_text(event.at - ready)));
+    findings.violation("K-REP-26",
+                       Phrase("{}: broker {} lets a produce request time out, although "
+                              "everything up to offset {} was committed {} earlier",
+                              fact.partition, fact.broker, fact.last_offset, event.at - ready));
   }
 
   Answer& begin_answer(const sim::TraceEvent& event) {
@@ -167,13 +167,13 @@ class AnswersComeInTime : public Checker {
     if (is_late(answer.node_name, answer.ready, answer.at)) {
       findings.violation(
           "K-REP-26",
-          format("{}: the produce response for offset {} is sent {} after the batch was committed",
-                 answer.partition, answer.offset, to_text(answer.at - answer.ready)));
+          Phrase("{}: the produce response for offset {} is sent {} after the batch was committed",
+                 answer.partition, answer.offset, answer.at - answer.ready));
     } else if (is_peace_ && answer.at - answer.appended > times_.in_peace) {
-      findings.violation("K-REP-26", format("{}: the produce response for offset {} is sent {} "
-                                            "after the append, although no fault is in effect",
-                                            answer.partition, answer.offset,
-                                            to_text(answer.at - answer.appended)));
+      findings.violation("K-REP-26",
+                         Phrase("{}: the produce response for offset {} is sent {} "
+                                "after the append, although no fault is in effect",
+                                answer.partition, answer.offset, answer.at - answer.appended));
     }
   }
 
@@ -199,9 +199,9 @@ class AnswersComeInTime : public Checker {
     if (since == Instant::max() || event.at - since <= times_.in_peace) return;
     findings.violation(
         "K-API-1e",
-        format("{}: {} receives offset {} only {} after it was committed, although it was waiting "
+        Phrase("{}: {} receives offset {} only {} after it was committed, although it was waiting "
                "and no fault is in effect",
-               partition->first, event.node_name, fact.offset, to_text(event.at - since)));
+               partition->first, event.node_name, fact.offset, event.at - since));
   }
 
   void follow_group(const kafka::GroupStateChanged& fact, Instant now, Findings& findings) {
@@ -216,8 +216,8 @@ class AnswersComeInTime : public Checker {
     if (!since || now - *since <= times_.rebalances) return;
     findings.violation(
         "K-INV-67",
-        format("group {} takes {} until generation {} is {}, although no fault is in effect",
-               fact.group, to_text(now - *since), fact.generation, fact.to));
+        Phrase("group {} takes {} until generation {} is {}, although no fault is in effect",
+               fact.group, now - *since, fact.generation, fact.to));
   }
 
   void resume_peace(Instant now) {

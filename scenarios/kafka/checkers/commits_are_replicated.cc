@@ -13,7 +13,7 @@
 #include "models/protocol/internal_topics.h"
 #include "models/protocol/wire/record_batch.h"
 #include "scenarios/kafka/checkers/checkers.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -37,7 +37,7 @@ class CommitsAreReplicated : public SelectiveChecker {
 
   void at_end(const Ending& /*ending*/, Findings& findings) override {
     findings.promise("K-OFS-5",
-                     format("{} offset commits, each replicated before its response", commits_));
+                     Phrase("{} offset commits, each replicated before its response", commits_));
   }
 
  private:
@@ -79,10 +79,11 @@ class CommitsAreReplicated : public SelectiveChecker {
     if (record != records.end() && record->second.offset < watermarks_[record->second.log]) return;
     findings.violation(
         "K-OFS-5",
-        format("broker {} acknowledges offset {} of {} for group {}, but its record is {}",
+        Phrase("broker {} acknowledges offset {} of {} for group {}, but its record is {}",
                fact.coordinator, fact.offset, fact.partition, fact.group,
-               record == records.end() ? "not in __consumer_offsets"
-                                       : "above the high watermark of " + record->second.log));
+               record == records.end()
+                   ? Phrase("not in __consumer_offsets")
+                   : Phrase("above the high watermark of {}", record->second.log)));
   }
 
   std::map<std::pair<std::string, std::string>, Commits> written_;  // by group and partition

@@ -5,7 +5,7 @@
 #include "models/broker/facts.h"
 #include "scenarios/kafka/checkers/checkers.h"
 #include "sim/base/cached_map.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -24,14 +24,14 @@ class CommittedOffsetsExist : public SelectiveChecker {
       if (committed->offset > known) {
         findings.violation(
             "K-INV-63",
-            format("group {} commits offset {} of {}, but the log end offset never exceeded {}",
+            Phrase("group {} commits offset {} of {}, but the log end offset never exceeded {}",
                    committed->group, committed->offset, committed->partition, known));
       }
     }
   }
   void at_end(const Ending&, Findings& findings) override {
     findings.promise("K-INV-63",
-                     format("{} offset commits, none beyond the end of its log", commits_));
+                     Phrase("{} offset commits, none beyond the end of its log", commits_));
   }
 
  private:

@@ -15,6 +15,7 @@
 #include "models/protocol/internal_topics.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "scenarios/kafka/views/topic_identity.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 #include "sim/trace/shared_view.h"
 
@@ -57,7 +58,7 @@ class ConsumerGroupsReconcile : public Checker {
     if (updates_ > 0)
       findings.promise(
           "K-INV-94",
-          format("{} changes of KIP-848 groups, each with at most one owner per partition",
+          Phrase("{} changes of KIP-848 groups, each with at most one owner per partition",
                  updates_));
   }
 
@@ -171,10 +172,10 @@ class ConsumerGroupsReconcile : public Checker {
             is_known ? before.assigned_in.try_emplace(key, share.epoch).first->second : 0;
       }
     }
-    const auto report = [&](const char* clause, const std::string& problem) {
+    const auto report = [&](const char* clause, const Phrase& problem) {
       if (!problem.empty())
         findings.violation(clause,
-                           format("group {}, epoch {}: {}", fact.group, fact.epoch, problem));
+                           Phrase("group {}, epoch {}: {}", fact.group, fact.epoch, problem));
     };
     report("K-INV-94", state_problem(before.state, fact));
     if (!fact.assignor.empty()) {
@@ -188,43 +189,43 @@ class ConsumerGroupsReconcile : public Checker {
     group.changed_at = event.at;
     if (fact.assignment_epoch < group.shown_epoch)
       report("K-INV-99",
-             format("broker {} has assignment epoch {}, but a member was already given epoch {}",
+             Phrase("broker {} has assignment epoch {}, but a member was already given epoch {}",
                     fact.coordinator, fact.assignment_epoch, group.shown_epoch));
     report("K-INV-95", handover_problem(group, fact));
   }
 
-  static std::string state_problem(const Update& before, const Update& now) {
+  static Phrase state_problem(const Update& before, const Update& now) {
     if (now.epoch < before.epoch || now.assignment_epoch < before.assignment_epoch ||
         now.assignment_epoch > now.epoch)
-      return format("assignment epoch {} follows epoch {} with assignment epoch {}",
+      return Phrase("assignment epoch {} follows epoch {} with assignment epoch {}",
                     now.assignment_epoch, before.epoch, before.assignment_epoch);
     std::map<std::string, std::string> owners;
     for (const auto& share : now.members) {
       const auto* old = share_in(before, share.member);
       if (share.epoch > now.assignment_epoch ||
           (old != nullptr && share.epoch >= 0 && share.epoch < old->epoch))
-        return format("member epoch {} of {} has decreased or is above the assignment epoch",
+        return Phrase("member epoch {} of {} has decreased or is above the assignment epoch",
                       share.epoch, share.member);
       for (const auto& partition : held_by(share)) {
         if (!owners.emplace(partition, share.member).second)
-          return format("{} is owned by both {} and {}", partition, owners[partition],
+          return Phrase("{} is owned by both {} and {}", partition, owners[partition],
                         share.member);
       }
     }
     return {};
   }
 
-  static std::string target_problem(const Update& now) {
+  static Phrase target_problem(const Update& now) {
     std::set<std::string> left(now.assignable.begin(), now.assignable.end());
     for (const auto& share : now.members) {
       for (const auto& partition : share.target) {
         if (left.erase(partition) == 0 || !has(share.topics, topic_of(partition)))
-          return format(
+          return Phrase(
               "the target of {} has {}, which is unknown, not subscribed or in another target",
               share.member, partition);
       }
     }
-    return left.empty() ? "" : format("{} is in no member's target", *left.begin());
+    return left.empty() ? "" : Phrase("{} is in no member's target", *left.begin());
   }
 
   static bool is_balanced(const Update& state) {
@@ -233,12 +234,12 @@ class ConsumerGroupsReconcile : public Checker {
     return most->target.size() - least->target.size() <= 1;
   }
 
-  std::string balance_problem(const Update& before, const Update& now) const {
+  Phrase balance_problem(const Update& before, const Update& now) const {
     if (now.members.empty() || std::ranges::count(now.members, now.members[0].topics,
                                                   &Share::topics) != std::ssize(now.members))
       return {};
     if (now.assignor == "range") return range_problem(now);
-    if (!is_balanced(now)) return "the targets differ by more than one partition";
+    if (!is_balanced(now)) return Phrase("the targets differ by more than one partition");
     if (std::ranges::any_of(deleted_,
                             [&](const auto& topic) { return has(now.members[0].topics, topic); }))
       return {};
@@ -249,11 +250,11 @@ class ConsumerGroupsReconcile : public Checker {
     }
     const bool was_fine = target_problem(unchanged).empty() && is_balanced(unchanged);
     return was_fine && unchanged.members != now.members
-               ? "the uniform assignor changed a target that was complete and balanced"
+               ? Phrase("the uniform assignor changed a target that was complete and balanced")
                : "";
   }
 
-  static std::string range_problem(const Update& now) {
+  static Phrase range_problem(const Update& now) {
     std::map<std::string, int> sizes;
     for (const auto& partition : now.assignable) ++sizes[topic_of(partition)];
     std::map<std::pair<int, std::string>, std::string>
@@ -263,7 +264,7 @@ class ConsumerGroupsReconcile : public Checker {
         const auto topic = topic_of(partition);
         if (owners.try_emplace({sizes[topic], partition.substr(topic.size())}, share.member)
                 .first->second != share.member)
-          return format("the range assignor divides {} differently from another topic of its size",
+          return Phrase("the range assignor divides {} differently from another topic of its size",
                         topic);
       }
     }
@@ -288,10 +289,11 @@ class ConsumerGroupsReconcile : public Checker {
     if (is_valid) return;
     findings.violation(
         "K-INV-96",
-        format("group {} accepts a commit at member epoch {} from {}, which {}", fact.group,
+        Phrase("group {} accepts a commit at member epoch {} from {}, which {}", fact.group,
                fact.epoch, fact.member,
-               share == nullptr ? "is not a member"
-                                : "has another epoch and has not owned the partitions since then"));
+               share == nullptr
+                   ? Phrase("is not a member")
+                   : Phrase("has another epoch and has not owned the partitions since then")));
   }
 
   // ---- the consumers ----
@@ -303,7 +305,7 @@ class ConsumerGroupsReconcile : public Checker {
     if (fact.error == kafka::ErrorCode::fenced_member_epoch &&
         fenced_by_fault_.erase(fact.client) == 0 && fact.epoch == 0)
       findings.violation("K-INV-97",
-                         format("{} cannot rejoin group {}: its join with epoch 0 is fenced",
+                         Phrase("{} cannot rejoin group {}: its join with epoch 0 is fenced",
                                 fact.client, fact.group));
   }
 
@@ -326,12 +328,12 @@ class ConsumerGroupsReconcile : public Checker {
         continue;
       if (has(share->assigned, to_string(partition)) && !out_of_order_.contains(fact.member))
         findings.violation(
-            "K-INV-95", format("group {}: {} revokes {}, which is still assigned to it", fact.group,
+            "K-INV-95", Phrase("group {}: {} revokes {}, which is still assigned to it", fact.group,
                                fact.client, partition));
     }
   }
 
-  std::string handover_problem(Group& group, const Update& now) const {
+  Phrase handover_problem(Group& group, const Update& now) const {
     // A member that was removed or replaced reads on until it is told (N-K11).
     std::erase_if(group.reading, [&](const auto& each) {
       const auto* share = share_in(now, each.first);
@@ -342,7 +344,7 @@ class ConsumerGroupsReconcile : public Checker {
         for (const auto& [reader, partitions] : group.reading) {
           if (reader != share.member && partitions.contains(partition) &&
               !deleted_.contains(topic_of(partition)))
-            return format("{} is assigned to {} before {} has revoked it", partition, share.member,
+            return Phrase("{} is assigned to {} before {} has revoked it", partition, share.member,
                           reader);
         }
       }
@@ -357,7 +359,7 @@ class ConsumerGroupsReconcile : public Checker {
     groups_[fact.group].reading.erase(share->member);
     if (fact.has_left && share->epoch >= 0 && !out_of_order_.contains(share->member))
       findings.violation("K-INV-97",
-                         format("{} has closed, but stays in group {} until its session expires",
+                         Phrase("{} has closed, but stays in group {} until its session expires",
                                 fact.client, fact.group));
   }
 
@@ -373,26 +375,26 @@ class ConsumerGroupsReconcile : public Checker {
         continue;
       if (const auto work = work_left(*state); !work.empty())
         findings.violation(
-            "K-INV-97", format("group {} has not changed for a whole session timeout, although {}",
+            "K-INV-97", Phrase("group {} has not changed for a whole session timeout, although {}",
                                name, work));
     }
   }
 
-  std::string work_left(const Update& state) const {
+  Phrase work_left(const Update& state) const {
     std::set<std::string> topics;
     std::set<std::string> assigned;
-    std::string work;
+    Phrase work;
     for (const auto& share : state.members) {
       if (share.is_classic || !share.revoking.empty()) return {};  // it has its rebalance timeout
       if (share.epoch != state.epoch || share.assigned != share.target)
-        work = format("{} has not reached its target", share.member);
+        work = Phrase("{} has not reached its target", share.member);
       topics.insert(share.topics.begin(), share.topics.end());
       assigned.insert(share.assigned.begin(), share.assigned.end());
     }
     for (const auto& partition : partitions_) {
       const auto topic = topic_of(partition);
       if (topics.contains(topic) && !deleted_.contains(topic) && !assigned.contains(partition))
-        return format("{} is assigned to no member", partition);
+        return Phrase("{} is assigned to no member", partition);
     }
     return work;
   }

@@ -16,6 +16,7 @@
 #include "scenarios/kafka/checkers/precondition.h"
 #include "scenarios/kafka/checkers/request_checkers.h"
 #include "sim/base/cached_map.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -56,7 +57,7 @@ class ConsumersFollowResponses : public StepChecker {
   void at_end(const Ending& /*ending*/, Findings& findings) override {
     if (positions_ > 0)
       findings.promise("K-INV-69",
-                       format("{} consumer positions, each from a response or a seek", positions_));
+                       Phrase("{} consumer positions, each from a response or a seek", positions_));
   }
 
  private:

@@ -6,7 +6,7 @@
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/views/cluster_view.h"
 #include "scenarios/kafka/views/controller_writes.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -32,7 +32,7 @@ class ControllerEpochs : public SelectiveChecker {
   }
   void at_end(const Ending&, Findings& findings) override {
     findings.promise("Z-INV-27",
-                     format("{} writes in {} controller epochs, each epoch owned by one broker",
+                     Phrase("{} writes in {} controller epochs, each epoch owned by one broker",
                             judged_, epochs_));
   }
 
@@ -52,7 +52,7 @@ class ControllerEpochs : public SelectiveChecker {
     ++epochs_;
     if (is_certain_ && raised.epoch <= term_.epoch) {
       findings.violation("Z-INV-27",
-                         format("an election sets the controller epoch to {} after epoch {}",
+                         Phrase("an election sets the controller epoch to {} after epoch {}",
                                 raised.epoch, term_.epoch),
                          {term_.fact});
     }
@@ -72,7 +72,7 @@ class ControllerEpochs : public SelectiveChecker {
     }
     if (epoch == term_.epoch && broker == term_.broker) return;
     findings.violation("Z-INV-27",
-                       format("{} is {} by broker-{} for controller epoch {}, but the current "
+                       Phrase("{} is {} by broker-{} for controller epoch {}, but the current "
                               "epoch is {} and belongs to broker-{}",
                               write.path, write.deed, *broker, epoch, term_.epoch,
                               term_.broker.value_or(kafka::no_broker)),

@@ -3,7 +3,7 @@
 
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/views/controller_writes.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -27,7 +27,7 @@ class ControllersTakeTurns : public SelectiveChecker {
   void at_end(const Ending&, Findings& findings) override {
     findings.promise(
         "K-INV-14",
-        format("{} controller writes, each by the controller with the highest epoch", judged_));
+        Phrase("{} controller writes, each by the controller with the highest epoch", judged_));
   }
 
  private:
@@ -47,7 +47,7 @@ class ControllersTakeTurns : public SelectiveChecker {
       return;
     }
     findings.violation("K-INV-14",
-                       format("{} is {} for controller epoch {} under session {}, although epoch "
+                       Phrase("{} is {} for controller epoch {} under session {}, although epoch "
                               "{} belongs to session {}",
                               write.path, write.deed, epoch, hex_of(write.session), term_.epoch,
                               hex_of(term_.session)),

@@ -10,7 +10,7 @@
 #include "scenarios/kafka/views/clean_history.h"
 #include "scenarios/kafka/views/doomed_topics.h"
 #include "sim/base/cached_map.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -38,8 +38,8 @@ class EpochsMatch : public SelectiveChecker {
 
   void at_end(const Ending&, Findings& findings) override {
     if (copies_ == 0)
-      findings.unknown("no follower replicated a batch, so there is nothing to compare");
-    findings.promise("K-INV-3", format("{} replicated batches match the leader's log", copies_));
+      findings.unknown(Phrase("no follower replicated a batch, so there is nothing to compare"));
+    findings.promise("K-INV-3", Phrase("{} replicated batches match the leader's log", copies_));
   }
 
  private:
@@ -79,12 +79,12 @@ class EpochsMatch : public SelectiveChecker {
     const auto& written = found->second;
     const auto before = epoch_before(copy);
     const CleanHistory::Excuse* excuse = nullptr;
-    std::string what;
+    Phrase what;
     if (copy.digest != written.digest &&
         !history_->logs().is_compacted(copy.partition, copy.base_offset, copy.epoch)) {
-      what = format("differs from the batch that broker {} wrote", written.leader);
+      what = Phrase("differs from the batch that broker {} wrote", written.leader);
     } else if (before && written.before && *before != *written.before && !is_retired_before(copy)) {
-      what = format("follows a batch of epoch {}, but on broker {} it follows one of epoch {}",
+      what = Phrase("follows a batch of epoch {}, but on broker {} it follows one of epoch {}",
                     *before, written.leader, *written.before);
       excuse = history_->excuse(copy.partition, copy.base_offset - 1, *before);
       if (excuse == nullptr)
@@ -97,7 +97,7 @@ class EpochsMatch : public SelectiveChecker {
       findings.breach(
           {"K-INV-3",
            Harm::divergence,
-           format("{}: replicas diverge although they have the same epoch at the same offset",
+           Phrase("{}: replicas diverge although they have the same epoch at the same offset",
                   copy.partition),
            {report::topic_scope(topic_of(copy.partition))},
            1,
@@ -105,7 +105,7 @@ class EpochsMatch : public SelectiveChecker {
           excuse->grant());
     } else {
       findings.violation("K-INV-3",
-                         format("{} on broker {}: the batch at offset {} of epoch {} {}",
+                         Phrase("{} on broker {}: the batch at offset {} of epoch {} {}",
                                 copy.partition, copy.broker, copy.base_offset, copy.epoch, what),
                          {written.fact});
     }

@@ -12,7 +12,7 @@
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/views/replica_logs.h"
 #include "scenarios/kafka/views/topic_identity.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -35,8 +35,9 @@ class SharesAreEven : public SelectiveChecker {
 
   void at_end(const Ending& ending, Findings& findings) override {
     if (judged_ == 0 && ending.pending.empty())
-      findings.unknown("no group whose members have the same subscription completed an assignment");
-    findings.promise("K-INV-68", format("{} assignments, all balanced", judged_));
+      findings.unknown(
+          Phrase("no group whose members have the same subscription completed an assignment"));
+    findings.promise("K-INV-68", Phrase("{} assignments, all balanced", judged_));
   }
 
  private:
@@ -72,9 +73,10 @@ class SharesAreEven : public SelectiveChecker {
     const auto [least, most] = std::ranges::minmax_element(fact.shares, {}, size_of);
     if (size_of(*most) - size_of(*least) <= 1) return;
     findings.violation(
-        "K-INV-68", format("group {}, generation {}: {} gets {} partitions{} and {} gets {}",
-                           fact.group, fact.generation, most->client_id, size_of(*most),
-                           topic.empty() ? "" : " of " + topic, least->client_id, size_of(*least)));
+        "K-INV-68",
+        Phrase("group {}, generation {}: {} gets {} partitions{} and {} gets {}", fact.group,
+               fact.generation, most->client_id, size_of(*most),
+               topic.empty() ? "" : Phrase(" of {}", topic), least->client_id, size_of(*least)));
   }
 
   std::vector<EvenGroup> groups_;

@@ -6,7 +6,7 @@
 #include "models/broker/facts.h"
 #include "scenarios/kafka/checkers/checkers.h"
 #include "sim/base/cached_map.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -24,7 +24,7 @@ class FollowersCopyTheirTerm : public SelectiveChecker {
       if (term == terms_.end() || appended->epoch <= term->second.epoch) return;
       findings.violation(
           "K-REP-11",
-          format(
+          Phrase(
               "{}: broker {}, a follower in epoch {}, replicates offset {} of the later epoch {}",
               appended->partition, appended->broker, term->second.epoch, appended->base_offset,
               appended->epoch),
@@ -34,7 +34,7 @@ class FollowersCopyTheirTerm : public SelectiveChecker {
   void at_end(const Ending&, Findings& findings) override {
     findings.promise(
         "K-REP-11",
-        format("{} batches replicated, none from a later epoch than the follower's", copies_));
+        Phrase("{} batches replicated, none from a later epoch than the follower's", copies_));
   }
 
  private:

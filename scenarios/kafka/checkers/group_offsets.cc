@@ -24,6 +24,7 @@
 #include "scenarios/kafka/views/topic_identity.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/faults/clock_faults.h"
 #include "sim/trace/kernel_facts.h"
 #include "sim/trace/shared_view.h"
@@ -47,7 +48,7 @@ class GroupOffsetsAreKept : public SelectiveChecker {
       if (admitted->generation == admitted->group_generation ||
           admitted->generation < kafka::Generation{0})
         return;
-      findings.violation("K-INV-64", format("group {} is in generation {} but accepts a commit "
+      findings.violation("K-INV-64", Phrase("group {} is in generation {} but accepts a commit "
                                             "from {}, a member of generation {}",
                                             admitted->group, admitted->group_generation,
                                             admitted->member, admitted->generation));
@@ -81,24 +82,24 @@ class GroupOffsetsAreKept : public SelectiveChecker {
   }
   void at_end(const Ending&, Findings& findings) override {
     findings.promise("K-INV-64",
-                     format("{} offset commits, each from the current generation", commits_));
+                     Phrase("{} offset commits, each from the current generation", commits_));
   }
 
  private:
   void judge(const kafka::OffsetExpired& fact, Instant now, Findings& findings) const {
     if (fact.group_state.ends_with("Rebalance")) {
       return findings.violation(
-          "K-INV-62", format("offset {} of {} expires while its group {} is in {}", fact.offset,
+          "K-INV-62", Phrase("offset {} of {} expires while its group {} is in {}", fact.offset,
                              fact.partition, fact.group, fact.group_state));
     }
     // Later commits may have been lost, so the first one counts.
     const auto first = first_commits_.find(fact.group);
     if (first == first_commits_.end() || now - first->second >= least_age_) return;
     findings.violation(
-        "K-INV-62", format("offset {} of {} expires although its group {} first committed {} ago, "
+        "K-INV-62", Phrase("offset {} of {} expires although its group {} first committed {} ago, "
                            "within offsets.retention.minutes",
                            fact.offset, fact.partition, fact.group,
-                           to_text(std::chrono::round<std::chrono::seconds>(now - first->second))));
+                           std::chrono::round<std::chrono::seconds>(now - first->second)));
   }
 
   struct Use {
@@ -113,11 +114,11 @@ class GroupOffsetsAreKept : public SelectiveChecker {
     if (!findings.violations().empty() ||
         (!is_assigned && (!use.emptied || event.at - *use.emptied >= least_age_)))
       return;
-    findings.violation("K-INV-62",
-                       format("offset {} of {} expires although its group {} {}", fact.offset,
-                              fact.partition, fact.group,
-                              is_assigned ? "is consuming that partition"
-                                          : "had members within offsets.retention.minutes"));
+    findings.violation(
+        "K-INV-62", Phrase("offset {} of {} expires although its group {} {}", fact.offset,
+                           fact.partition, fact.group,
+                           is_assigned ? Phrase("is consuming that partition")
+                                       : Phrase("had members within offsets.retention.minutes")));
   }
 
   std::map<sim::NodeId, std::map<std::string, Use>> uses_;  // by coordinator and group
@@ -195,10 +196,11 @@ class CommitsSurvive : public SelectiveChecker {
   }
   void at_end(const Ending&, Findings& findings) override {
     if (positions_ == 0 && must_judge_) {
-      findings.unknown("no group member was ever assigned a partition with a committed offset");
+      findings.unknown(
+          Phrase("no group member was ever assigned a partition with a committed offset"));
     }
     findings.promise("K-INV-62",
-                     format("{} starting positions, none below the committed offset", positions_));
+                     Phrase("{} starting positions, none below the committed offset", positions_));
   }
 
  private:
@@ -256,7 +258,7 @@ class CommitsSurvive : public SelectiveChecker {
     if (stored.expired) {
       findings.breach({"K-INV-62",
                        harm,
-                       format("group {} resets its position in {} ({}): its committed offset "
+                       Phrase("group {} resets its position in {} ({}): its committed offset "
                               "expired after offsets.retention.minutes without use",
                               set.group, to_string(set.partition), set.why),
                        scopes,
@@ -270,7 +272,7 @@ class CommitsSurvive : public SelectiveChecker {
       findings.breach(
           {"K-INV-62",
            harm,
-           format("group {} resumes {} {} the committed offset that it had stored in {}", set.group,
+           Phrase("group {} resumes {} {} the committed offset that it had stored in {}", set.group,
                   to_string(set.partition), harm == Harm::loss ? "above" : "below", stored.place),
            scopes,
            1,
@@ -280,7 +282,7 @@ class CommitsSurvive : public SelectiveChecker {
     }
     findings.violation(
         "K-INV-62",
-        format("{} starts {} at offset {} ({}), but group {} had committed offset {} before the "
+        Phrase("{} starts {} at offset {} ({}), but group {} had committed offset {} before the "
                "assignment",
                machine, to_string(set.partition), set.offset, set.why, set.group, stored.offset),
         {stored.fact});
@@ -328,9 +330,9 @@ class CommitsFollowProcessing : public SelectiveChecker {
   }
   void at_end(const Ending&, Findings& findings) override {
     if (commits_ == 0)
-      findings.unknown("no group with a `processing` time ever committed an offset");
+      findings.unknown(Phrase("no group with a `processing` time ever committed an offset"));
     findings.promise("K-INV-65",
-                     format("{} offset commits, each after its records were processed", commits_));
+                     Phrase("{} offset commits, each after its records were processed", commits_));
   }
 
  private:
@@ -347,7 +349,7 @@ class CommitsFollowProcessing : public SelectiveChecker {
       return;
     findings.violation(
         "K-INV-65",
-        format(
+        Phrase(
             "group {} commits offset {} of {}, but has processed only the records below offset {}",
             fact.group, fact.offset, fact.partition, end),
         {id});

@@ -18,6 +18,7 @@
 #include "scenarios/kafka/checkers/request_checkers.h"
 #include "scenarios/kafka/checkers/stored_batches.h"
 #include "scenarios/kafka/views/topic_identity.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -59,7 +60,7 @@ class GroupsFollowRequests : public StepChecker {
     if (responses_ > 0)
       findings.promise(
           "K-GRP-18",
-          format("{} responses of group coordinators, each as its requests and log imply",
+          Phrase("{} responses of group coordinators, each as its requests and log imply",
                  responses_));
   }
 

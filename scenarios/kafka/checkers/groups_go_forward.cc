@@ -13,8 +13,8 @@
 #include "scenarios/kafka/views/compacted_offsets.h"
 #include "scenarios/kafka/views/handovers.h"
 #include "sim/base/cached_map.h"
-#include "sim/base/format.h"
 #include "sim/base/hot.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -69,7 +69,7 @@ class GroupsGoForward : public SelectiveChecker {
 
   void at_end(const Ending&, Findings& findings) override {
     findings.promise("K-INV-65",
-                     format("{} offset commits, each covering only delivered records", commits_));
+                     Phrase("{} offset commits, each covering only delivered records", commits_));
   }
 
  private:
@@ -99,7 +99,7 @@ class GroupsGoForward : public SelectiveChecker {
     const auto& committed = committed_[to_string(fact.partition)];
     if (fact.offset < committed) return;
     findings.violation("K-INV-70",
-                       format("{}: {} receives offset {}, but the high watermark never exceeded {}",
+                       Phrase("{}: {} receives offset {}, but the high watermark never exceeded {}",
                               to_string(fact.partition), event.node_name, fact.offset, committed));
   }
 
@@ -114,12 +114,12 @@ class GroupsGoForward : public SelectiveChecker {
             compacted_.next_readable(to_string(fact.partition), reading.end, *transactions_)) {
       if (fact.offset <= reading.under_way) return;
       findings.violation(
-          "K-INV-65", format("{}: {} commits offset {}, but has consumed only up to offset {}",
+          "K-INV-65", Phrase("{}: {} commits offset {}, but has consumed only up to offset {}",
                              to_string(fact.partition), event.node_name, fact.offset, reading.end));
     } else if (fact.offset < reading.committed) {
       // Stored in their order, the answers to two commits may reach the application in the other.
       if (stored_[{fact.group, to_string(fact.partition)}] == reading.committed) return;
-      findings.violation("K-INV-63", format("{}: {} commits offset {} after it had committed {}",
+      findings.violation("K-INV-63", Phrase("{}: {} commits offset {} after it had committed {}",
                                             to_string(fact.partition), event.node_name, fact.offset,
                                             reading.committed));
     }
@@ -132,7 +132,7 @@ class GroupsGoForward : public SelectiveChecker {
   void assign(const kafka::GroupAssigned& fact, Findings& findings) {
     auto& last = generations_[{fact.coordinator, fact.group}];
     if (fact.generation <= last) {
-      findings.violation("K-INV-61", format("group {} is in generation {} after generation {}",
+      findings.violation("K-INV-61", Phrase("group {} is in generation {} after generation {}",
                                             fact.group, fact.generation, last));
     }
     last = fact.generation;
@@ -143,7 +143,7 @@ class GroupsGoForward : public SelectiveChecker {
         if (is_new) continue;
         findings.violation(
             "K-INV-60",
-            format("group {}, generation {}: {} is assigned to both {} and {}", fact.group,
+            Phrase("group {}, generation {}: {} is assigned to both {} and {}", fact.group,
                    fact.generation, partition, owner->second, share.member));
       }
     }

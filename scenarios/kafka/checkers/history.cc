@@ -16,7 +16,7 @@
 #include "scenarios/kafka/views/topic_identity.h"
 #include "scenarios/kafka/views/version_order.h"
 #include "scenarios/kafka/workloads/final_read.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 #include "sim/trace/shared_view.h"
 
@@ -70,8 +70,9 @@ class ClientHistory : public SelectiveChecker {
       judge_skips(partition, order, findings);
     }
     if (records == 0 && ending.pending.empty())
-      findings.unknown("there were no records to read at the end, so there is no history to check");
-    findings.promise("K-ANO-3", format("{} records read by a fresh consumer at the end match those "
+      findings.unknown(
+          Phrase("there were no records to read at the end, so there is no history to check"));
+    findings.promise("K-ANO-3", Phrase("{} records read by a fresh consumer at the end match those "
                                        "that were acknowledged and polled",
                                        records));
   }
@@ -134,7 +135,7 @@ class ClientHistory : public SelectiveChecker {
         may_have_changed(send.partition, fact.offset))
       return;
     findings.violation("K-ANO-11",
-                       format("{}: {} had offset {} acknowledged and then sent record {}, which is "
+                       Phrase("{}: {} had offset {} acknowledged and then sent record {}, which is "
                               "acknowledged out of order at offset {}",
                               send.partition, fact.client, send.after, fact.send, fact.offset));
   }
@@ -165,7 +166,7 @@ class ClientHistory : public SelectiveChecker {
     if (told_to_reset_.erase({fact.client, partition}) > 0) return;
     if (!is_reset || before < order.start || may_have_changed(partition, before - 1)) return;
     findings.violation("K-INV-69",
-                       format("{}: {} resets from offset {} to the {} offset, {}, although the log "
+                       Phrase("{}: {} resets from offset {} to the {} offset, {}, although the log "
                               "has lost nothing and starts at {}",
                               partition, fact.client, before, fact.why, fact.offset, order.start));
   }
@@ -186,7 +187,7 @@ class ClientHistory : public SelectiveChecker {
     if (fact.offset >= next) return;
     findings.violation(
         "K-INV-66",
-        format(
+        Phrase(
             "{}: {} receives offset {} after offset {}, although its position was never moved back",
             partition, fact.client, fact.offset, next - 1));
   }
@@ -202,33 +203,35 @@ class ClientHistory : public SelectiveChecker {
           (is_there ? found->second == write.version : order.is_outdated(write.version, offset)))
         continue;
       const auto [clause, fate] =
-          is_there              ? std::pair("K-ANO-1", "their offsets now hold other records")
-          : offset < *order.end ? std::pair("K-ANO-3", "a fresh consumer does not receive them")
-                                : std::pair("K-ANO-4", "the log ends before them");
-      const auto what = format("{}: records were acknowledged, but {}", partition, fate);
+          is_there ? std::pair("K-ANO-1", Phrase("their offsets now hold other records"))
+          : offset < *order.end
+              ? std::pair("K-ANO-3", Phrase("a fresh consumer does not receive them"))
+              : std::pair("K-ANO-4", Phrase("the log ends before them"));
+      const auto what = Phrase("{}: records were acknowledged, but {}", partition, fate);
       if (const auto* excuse = excuse_of_loss(partition, order, offset, is_there)) {
         findings.breach(
             {clause, Harm::loss, what, {report::topic_scope(topic_of(partition))}, 1, {write.fact}},
             excuse->grant());
       } else if (write.acks != -1) {
-        findings.breach({clause,
-                         Harm::loss,
-                         what + ": acks=1 guarantees only that the leader has written them",
-                         {report::topic_scope(topic_of(partition))},
-                         1,
-                         {write.fact}},
-                        {&excuses::acks_1});
+        findings.breach(
+            {clause,
+             Harm::loss,
+             Phrase("{}: acks=1 guarantees only that the leader has written them", what),
+             {report::topic_scope(topic_of(partition))},
+             1,
+             {write.fact}},
+            {&excuses::acks_1});
       } else if (deleted_.contains(topic_of(partition))) {
         findings.breach({clause,
                          Harm::loss,
-                         what + ": the topic has since been deleted",
+                         Phrase("{}: the topic has since been deleted", what),
                          {report::topic_scope(topic_of(partition))},
                          1,
                          {write.fact}},
                         {&excuses::deleted_topic});
       } else {
         return findings.violation_about(
-            {partition}, clause, format("{}, starting at offset {}", what, offset), {write.fact});
+            {partition}, clause, Phrase("{}, starting at offset {}", what, offset), {write.fact});
       }
     }
   }
@@ -256,7 +259,7 @@ class ClientHistory : public SelectiveChecker {
       // It may be a second, acknowledged send, read from a replica that has not compacted it yet.
       if (offset < order.compacted_below && order.is_outdated(version, offset)) continue;
       return findings.violation("K-ANO-14",
-                                format("{}: the record at offset {} is in the log, although its "
+                                Phrase("{}: the record at offset {} is in the log, although its "
                                        "producer got an error saying that it was not stored",
                                        partition, offset),
                                 {refusal->second});
@@ -273,13 +276,13 @@ class ClientHistory : public SelectiveChecker {
       });
       if (passed == end) continue;
       const auto what =
-          format("{}: {} skipped records that a fresh consumer reads", partition, skip.client);
+          Phrase("{}: {} skipped records that a fresh consumer reads", partition, skip.client);
       const auto* excuse = losses_->excuse_of_hole(partition, passed->first, passed->first + 1);
       if (excuse == nullptr)
         excuse = losses_->excuse_from(partition, passed->first);  // it read another log
       if (excuse == nullptr)
         return findings.violation(
-            "K-ANO-7", format("{}, starting at offset {}", what, passed->first), {skip.fact});
+            "K-ANO-7", Phrase("{}, starting at offset {}", what, passed->first), {skip.fact});
       findings.breach(
           {"K-ANO-7", Harm::loss, what, {report::topic_scope(topic_of(partition))}, 1, {skip.fact}},
           excuse->grant());

@@ -7,6 +7,7 @@
 #include "models/broker/kraft/metadata_state.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/views/topic_identity.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -41,7 +42,7 @@ void QuorumElections::note_role(const kafka::kraft::RoleChanged& fact, sim::Even
     return each.second.refuses_since.value_or(id) < before.asks_since.value_or(id);
   });
   if (2 * refusals > std::ssize(voters_))
-    findings.violation("K-INV-101", format("voter {} starts an election for epoch {}, although a "
+    findings.violation("K-INV-101", Phrase("voter {} starts an election for epoch {}, although a "
                                            "majority follows a leader and must refuse its pre-vote",
                                            fact.id, fact.epoch));
 }
@@ -55,7 +56,7 @@ void QuorumElections::judge_silence(const kafka::kraft::MajoritySilent& fact,
     return;
   findings.violation(
       "K-INV-83",
-      format("KRaft leader {} does not resign, although no majority has fetched from it for {} ms",
+      Phrase("KRaft leader {} does not resign, although no majority has fetched from it for {} ms",
              fact.id, fact.silent_ms));
 }
 
@@ -83,7 +84,7 @@ void EligibleElections::on_fact(const sim::TraceEvent& event, const DiskDamage& 
                               excuse->entry == &excuses::lost_broker_disk))
       findings.violation(
           "K-INV-87",
-          format("{}: broker {} is elected from the ISR or the ELR, although it lost the committed "
+          Phrase("{}: broker {} is elected from the ISR or the ELR, although it lost the committed "
                  "offsets {} to {} in an unclean shutdown",
                  leads->partition, leads->leader, leads->epoch_start, before.committed - 1));
   } else if (const auto* changed = event.as<kafka::kraft::MetadataChanged>()) {

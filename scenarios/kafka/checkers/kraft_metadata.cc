@@ -13,6 +13,7 @@
 #include "scenarios/common/checker_factory.h"
 #include "scenarios/common/disk_damage.h"
 #include "scenarios/kafka/checkers/kraft_elections.h"
+#include "sim/base/phrase.h"
 #include "sim/disk/disk.h"
 #include "sim/node.h"
 #include "sim/trace/kernel_facts.h"
@@ -39,7 +40,7 @@ class MetadataIsConsistent : public SelectiveChecker {
       const std::pair entry(applied->epoch, applied->digest);
       if (applied->offset == std::ssize(committed_)) committed_.push_back(entry);
       if (committed_.at(static_cast<std::size_t>(applied->offset)) != entry)
-        findings.violation("K-INV-32", format("node {} commits another entry at offset {} of the "
+        findings.violation("K-INV-32", Phrase("node {} commits another entry at offset {} of the "
                                               "metadata log than other nodes did{}",
                                               applied->id, applied->offset, cause()));
     } else if (const auto* role = event.as<kafka::kraft::RoleChanged>()) {
@@ -49,13 +50,14 @@ class MetadataIsConsistent : public SelectiveChecker {
       const auto& state = voters_[std::string(event.node_name)].role;
       if (state != "Leader")
         findings.violation("K-KR-29",
-                           format("controller {} becomes active while it is {} in the quorum",
+                           Phrase("controller {} becomes active while it is {} in the quorum",
                                   elected->broker, state));
     } else if (const auto* change = event.as<kafka::kraft::VotersChanged>()) {
       const auto last = std::exchange(voter_changes_[change->epoch], change->offset);
       if (last >= std::ssize(committed_))
         findings.violation(
-            "K-INV-84", "the KRaft leader changes the voters before its last change is committed");
+            "K-INV-84",
+            Phrase("the KRaft leader changes the voters before its last change is committed"));
     } else if (const auto* wiped = event.as<sim::NodeLostDisk>()) {
       if (voters_.erase(wiped->node) > 0) damaged_voter_ = wiped->node;
     } else if (const auto* changed = event.as<kafka::kraft::MetadataChanged>()) {
@@ -70,7 +72,7 @@ class MetadataIsConsistent : public SelectiveChecker {
 
   void at_end(const Ending& /*ending*/, Findings& findings) override {
     findings.promise("K-INV-32",
-                     format("{} metadata batches in {} quorum epochs, the same on every node",
+                     Phrase("{} metadata batches in {} quorum epochs, the same on every node",
                             committed_.size(), leaders_.size()));
   }
 
@@ -78,9 +80,9 @@ class MetadataIsConsistent : public SelectiveChecker {
   using State = kafka::kraft::MetadataState;
   using Partition = kafka::kraft::PartitionRecord;
 
-  std::string cause() const {
+  Phrase cause() const {
     return damaged_voter_.empty() ? ""
-                                  : format(
+                                  : Phrase(
                                         "; the disk of voter {} was lost or damaged, which static "
                                         "voters do not tolerate",
                                         damaged_voter_);
@@ -94,19 +96,19 @@ class MetadataIsConsistent : public SelectiveChecker {
     if (damage_.has_lied(node)) {
       damaged_voter_ = node;
     } else if (fact.epoch < before.epoch || votes_twice) {
-      findings.violation("K-INV-30", format("voter {} has forgotten its epoch {} or its vote in it",
+      findings.violation("K-INV-30", Phrase("voter {} has forgotten its epoch {} or its vote in it",
                                             fact.id, before.epoch));
     }
     if (fact.role != "Leader") return;
     if (!leaders_.insert(fact.epoch).second)
       findings.violation(
-          "K-INV-30", format("epoch {} of the quorum gets a second leader{}", fact.epoch, cause()));
+          "K-INV-30", Phrase("epoch {} of the quorum gets a second leader{}", fact.epoch, cause()));
     // Its log ends with its own LeaderChange.
     if (!committed_.empty() && fact.epoch > committed_.back().first &&
         fact.log_end <= std::ssize(committed_))
       findings.violation(
           "K-INV-31",
-          format("voter {} leads epoch {} with {} metadata batches, but {} were committed{}",
+          Phrase("voter {} leads epoch {} with {} metadata batches, but {} were committed{}",
                  fact.id, fact.epoch, fact.log_end - 1, committed_.size(), cause()));
   }
 
@@ -118,7 +120,7 @@ class MetadataIsConsistent : public SelectiveChecker {
       const auto file = disk.inspect(path);
       if (!file || file->size == 0 || (file->synced == file->size && disk.is_name_durable(path)))
         continue;
-      findings.violation(clause, format("voter {} becomes {} in epoch {}, but {} is not synced",
+      findings.violation(clause, Phrase("voter {} becomes {} in epoch {}, but {} is not synced",
                                         fact.id, fact.role, fact.epoch, path));
     }
   }
@@ -129,18 +131,19 @@ class MetadataIsConsistent : public SelectiveChecker {
       const auto& broker = *after.broker(id);
       const bool in_isr = kafka::kraft::has(partition.isr, id);
       const bool in_elr = kafka::kraft::has(partition.elr, id);
-      const auto accuse = [&](const char* clause, std::string_view what) {
-        findings.violation(clause, format("{}: broker {} {}", partition.id(), id, what));
+      const auto accuse = [&](const char* clause, const Phrase& what) {
+        findings.violation(clause, Phrase("{}: broker {} {}", partition.id(), id, what));
       };
       if (broker.is_fenced &&
           (partition.leader == id || (in_isr && (has_elr_ || partition.isr.size() > 1))))
-        accuse("K-INV-85", "is fenced, but stays leader or in the ISR");
+        accuse("K-INV-85", Phrase("is fenced, but stays leader or in the ISR"));
       if (!in_elr) continue;
       if (in_isr || partition.isr.size() >= after.min_isr(partition, min_isr_))
-        accuse("K-INV-86",
-               "is in the ELR although it is in the ISR, or the ISR has min.insync.replicas");
+        accuse(
+            "K-INV-86",
+            Phrase("is in the ELR although it is in the ISR, or the ISR has min.insync.replicas"));
       if (!broker.was_clean && before.broker(id)->epoch != broker.epoch)
-        accuse("K-INV-86", "stays in the ELR after an unclean shutdown");
+        accuse("K-INV-86", Phrase("stays in the ELR after an unclean shutdown"));
     }
   }
 
@@ -150,7 +153,7 @@ class MetadataIsConsistent : public SelectiveChecker {
         after.isr.size() == after.replicas.size())
       return;
     findings.violation(
-        "K-KR-48", format("{}: a reassignment to fewer replicas completes with {} of {} in sync",
+        "K-KR-48", Phrase("{}: a reassignment to fewer replicas completes with {} of {} in sync",
                           after.id(), after.isr.size(), after.replicas.size()));
   }
 

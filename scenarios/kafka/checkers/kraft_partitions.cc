@@ -4,7 +4,7 @@
 
 #include "models/broker/metadata/control_plane.h"
 #include "models/broker/replication_facts.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/setting_values.h"
 
 namespace logquake::kafka::kraft::checks {
@@ -25,7 +25,7 @@ struct PartitionRecordRules {
     if (holds || !findings.violations().empty()) return;
     findings.violation(
         clause,
-        format("{}: the controller {} (leader {}, epoch {}, replicas {}, ISR {}, ELR {})",
+        Phrase("{}: the controller {} (leader {}, epoch {}, replicas {}, ISR {}, ELR {})",
                after.id(), what, after.leader, after.leader_epoch, text_of_list(after.replicas),
                text_of_list(after.isr), text_of_list(after.elr)));
   }

@@ -16,6 +16,7 @@
 #include "scenarios/kafka/checkers/precondition.h"
 #include "scenarios/kafka/checkers/request_checkers.h"
 #include "sim/base/cached_map.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -60,7 +61,7 @@ class LeadersFenceProducers : public StepChecker {
     if (checked_ > 0)
       findings.promise(
           "K-LOG-52",
-          format("{} transactional batches and markers, none from a fenced producer or coordinator",
+          Phrase("{} transactional batches and markers, none from a fenced producer or coordinator",
                  checked_));
   }
 

@@ -10,7 +10,7 @@
 #include "scenarios/kafka/views/replica_logs.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/cached_map.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -31,12 +31,12 @@ class OneLeaderPerEpoch : public SelectiveChecker {
     if (is_new) return;
     findings.violation(
         "K-INV-12",
-        format("{}: brokers {} and {} both append as leader in epoch {}", appended->partition,
+        Phrase("{}: brokers {} and {} both append as leader in epoch {}", appended->partition,
                entry->second.first, appended->broker, appended->epoch),
         {entry->second.second});
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("K-INV-12", format("{} leader epochs, one leader in each", leaders_.size()));
+    findings.promise("K-INV-12", Phrase("{} leader epochs, one leader in each", leaders_.size()));
   }
 
  private:
@@ -54,7 +54,7 @@ class HighWatermarkNeverFalls : public SelectiveChecker {
       if (advanced->offset < highest) {
         findings.violation(
             "K-INV-7",
-            format("{}: the high watermark of leader {} falls from {} to {} within epoch {}",
+            Phrase("{}: the high watermark of leader {} falls from {} to {} within epoch {}",
                    advanced->partition, advanced->leader, highest, advanced->offset,
                    advanced->epoch),
             {fact});
@@ -70,7 +70,7 @@ class HighWatermarkNeverFalls : public SelectiveChecker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("K-INV-7", format("{} high watermark updates, none backwards", moves_));
+    findings.promise("K-INV-7", Phrase("{} high watermark updates, none backwards", moves_));
   }
 
  private:
@@ -91,7 +91,7 @@ class InSyncMeansCaughtUp : public SelectiveChecker {
       if (expanded->follower_end < expanded->high_watermark ||
           expanded->follower_end < expanded->epoch_start) {
         findings.violation(
-            "K-INV-16", format("{}: a replica whose log ends at {} joined the ISR, although the "
+            "K-INV-16", Phrase("{}: a replica whose log ends at {} joined the ISR, although the "
                                "high watermark is {} "
                                "and epoch {} began at {}",
                                expanded->partition, expanded->follower_end,
@@ -109,13 +109,13 @@ class InSyncMeansCaughtUp : public SelectiveChecker {
       if ((leads && !is_member) || (elected->isr.empty() && !elected->may_lack_isr)) {
         findings.violation(
             "K-INV-15",
-            format("{}: epoch {} has leader {} and {} members in its ISR", elected->partition,
+            Phrase("{}: epoch {} has leader {} and {} members in its ISR", elected->partition,
                    elected->epoch, elected->leader, elected->isr.size()));
       }
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("K-INV-16", format("{} leader and ISR changes", changes_));
+    findings.promise("K-INV-16", Phrase("{} leader and ISR changes", changes_));
   }
 
  private:

@@ -2,7 +2,7 @@
 
 #include "models/broker/facts.h"
 #include "scenarios/kafka/checkers/checkers.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -18,12 +18,12 @@ class LogStartWithinWatermark : public SelectiveChecker {
     if (moved->log_start <= moved->high_watermark) return;
     findings.violation(
         "K-INV-8",
-        format("{}: the log start offset of broker {} moves to {}, beyond its high watermark {}",
+        Phrase("{}: the log start offset of broker {} moves to {}, beyond its high watermark {}",
                moved->partition, moved->broker, moved->log_start, moved->high_watermark));
   }
   void at_end(const Ending&, Findings& findings) override {
     findings.promise("K-INV-8",
-                     format("{} log start offset updates, none beyond the high watermark", moves_));
+                     Phrase("{} log start offset updates, none beyond the high watermark", moves_));
   }
 
  private:
@@ -31,7 +31,7 @@ class LogStartWithinWatermark : public SelectiveChecker {
     if (fact.log_start <= fact.high_watermark && fact.high_watermark <= fact.log_end) return;
     findings.violation(
         "K-INV-8",
-        format("{}: broker {} starts with high watermark {}, outside its log (offsets {} to {})",
+        Phrase("{}: broker {} starts with high watermark {}, outside its log (offsets {} to {})",
                fact.partition, fact.broker, fact.high_watermark, fact.log_start, fact.log_end));
   }
 

@@ -16,6 +16,7 @@
 #include "scenarios/kafka/views/segment_files.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 #include "sim/node.h"
 #include "sim/trace/kernel_facts.h"
@@ -35,7 +36,8 @@ class LogsAreDurable : public SelectiveChecker {
         check_checkpoint(*appended, event, findings);
     } else if (const auto* flushed = event.as<kafka::LogFlushed>()) {
       if (auto* log = find(event, flushed->partition))
-        check_synced(*log, flushed->recovery_point, "advances its recovery point", event, findings);
+        check_synced(*log, flushed->recovery_point, Phrase("advances its recovery point"), event,
+                     findings);
     } else if (const auto* cut = event.as<kafka::LogTruncated>()) {
       if (auto* log = find(event, cut->partition))
         log->recovery_point = std::min(log->recovery_point, cut->to);
@@ -65,7 +67,7 @@ class LogsAreDurable : public SelectiveChecker {
 
   void at_end(const Ending&, Findings& findings) override {
     if (flushes_ > 0)
-      findings.promise("K-INV-23", format("{} log flushes, each confirmed on disk", flushes_));
+      findings.promise("K-INV-23", Phrase("{} log flushes, each confirmed on disk", flushes_));
   }
 
  private:
@@ -109,7 +111,7 @@ class LogsAreDurable : public SelectiveChecker {
       return;
     findings.violation(
         "K-INV-23",
-        format(
+        Phrase(
             "{} opens {} while {} is still on disk: after a power loss it would skip log recovery",
             event.node_name, fact.partition, marker));
   }
@@ -127,14 +129,14 @@ class LogsAreDurable : public SelectiveChecker {
       };
       if (!all || all->leftover > 0 || !std::ranges::all_of(all->batches, is_valid))
         return findings.violation("K-INV-23",
-                                  format("log recovery on {} leaves a corrupt batch in {}",
+                                  Phrase("log recovery on {} leaves a corrupt batch in {}",
                                          event.node_name, at->second.path),
                                   {loss->second});
       if (at->first <= log.recovery_point) return;  // older segments are trusted (K-REC-4)
     }
   }
 
-  void check_synced(Log& log, kafka::Offset below, std::string_view claim,
+  void check_synced(Log& log, kafka::Offset below, const Phrase& claim,
                     const sim::TraceEvent& event, Findings& findings) {
     ++flushes_;
     const auto& disk = event.machine->disk();
@@ -146,7 +148,7 @@ class LogsAreDurable : public SelectiveChecker {
           disk.peek(file.path, file.synced, kafka::wire::batch_header_bytes));
       if (!first || first->base_offset < from || first->base_offset >= below) continue;
       return findings.violation(
-          "K-INV-23", format("{} {}, but {} is not synced from offset {} on", event.node_name,
+          "K-INV-23", Phrase("{} {}, but {} is not synced from offset {} on", event.node_name,
                              claim, file.path, first->base_offset));
     }
   }
@@ -156,7 +158,7 @@ class LogsAreDurable : public SelectiveChecker {
     const auto& disk = event.machine->disk();
     constexpr kafka::Offset all{INT64_MAX};
     for (auto& [partition, log] : broker.logs)
-      check_synced(log, all, "marks its shutdown as clean", event, findings);
+      check_synced(log, all, Phrase("marks its shutdown as clean"), event, findings);
     for (const auto& file : disk.inspect_all({})) {
       const auto folder = parent(file.path);
       if (file.size == 0 || !file.path.ends_with(".log") || folder.ends_with("-delete") ||
@@ -169,7 +171,7 @@ class LogsAreDurable : public SelectiveChecker {
       if (!broker.loaded.empty() && std::ranges::none_of(broker.loaded, is_neighbour)) continue;
       if (broker.loaded.empty() && broker.has_started) continue;
       return findings.violation("K-INV-23",
-                                format("{} marks its shutdown as clean, but has not loaded {}: its "
+                                Phrase("{} marks its shutdown as clean, but has not loaded {}: its "
                                        "next start would skip log recovery",
                                        event.node_name, folder));
     }
@@ -191,7 +193,7 @@ class LogsAreDurable : public SelectiveChecker {
     const auto point = parse_number<std::int64_t>(rest.substr(0, rest.find('\n'))).value_or(0);
     if (point <= fact.base_offset.value()) return;
     findings.violation("K-INV-23",
-                       format("{} appends offset {} of {} after a truncation, but its checkpointed "
+                       Phrase("{} appends offset {} of {} after a truncation, but its checkpointed "
                               "recovery point is still {}",
                               event.node_name, fact.base_offset, fact.partition, point));
   }
@@ -215,7 +217,7 @@ class LogsAreDurable : public SelectiveChecker {
   static void fail_unsynced_rename(const sim::FileState& file, const sim::TraceEvent& event,
                                    Findings& findings) {
     findings.violation(
-        "K-INV-23", format("{} replaced {} without syncing it first", event.node_name, file.path));
+        "K-INV-23", Phrase("{} replaced {} without syncing it first", event.node_name, file.path));
   }
 
   std::map<sim::NodeId, Broker> brokers_;                    // since their last start

@@ -8,6 +8,7 @@
 #include "scenarios/common/checker_factory.h"
 #include "scenarios/kafka/checkers/broker_steps.h"
 #include "scenarios/kafka/checkers/kraft_partitions.h"
+#include "sim/base/phrase.h"
 #include "sim/node.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -37,7 +38,7 @@ struct DecisionRules {
   scenario::Findings& findings;
 
   void require(bool holds, const char* clause, BrokerId broker, const char* what) const {
-    if (!holds) findings.violation(clause, format("broker {}: the controller {}", broker, what));
+    if (!holds) findings.violation(clause, Phrase("broker {}: the controller {}", broker, what));
   }
 
   bool has_session(BrokerId broker) const {
@@ -68,7 +69,7 @@ struct DecisionRules {
     for (const auto& topic : decided.batch.topics) {
       if (term.state.topics.contains(topic.name) != topic.id.is_none())
         findings.violation(
-            "K-KR-40", format("the controller creates or deletes the topic {} twice", topic.name));
+            "K-KR-40", Phrase("the controller creates or deletes the topic {} twice", topic.name));
     }
     if (reply.error != ErrorCode::none) return;
     if (const auto* heartbeat = request.as<BrokerHeartbeat>())
@@ -155,7 +156,7 @@ class MetadataRecordsAreValid : public scenario::StepChecker {
     if (answers_ > 0)
       findings.promise(
           "K-INV-34",
-          format("{} controller responses, each after its records were committed", answers_));
+          Phrase("{} controller responses, each after its records were committed", answers_));
   }
 
  private:
@@ -187,7 +188,7 @@ class MetadataRecordsAreValid : public scenario::StepChecker {
     if (fields(expected) != fields(adopted.state))
       findings.violation(
           "K-INV-33",
-          format("the metadata of {} at offset {} is not what the committed records give",
+          Phrase("the metadata of {} at offset {} is not what the committed records give",
                  event.node_name, adopted.end));
     if (!adopted.activates) return;
     auto& term = controllers_[event.node].term = {std::move(expected), {}};
@@ -231,7 +232,7 @@ class MetadataRecordsAreValid : public scenario::StepChecker {
     ++answers_;
     if (!is_justified)
       findings.violation("K-INV-34",
-                         format("the controller on {} responds from metadata that is not committed",
+                         Phrase("the controller on {} responds from metadata that is not committed",
                                 event.node_name));
   }
 

@@ -11,7 +11,7 @@
 #include "models/zookeeper/facts.h"
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/views/cluster_view.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -68,10 +68,10 @@ class OrdersFitLives : public SelectiveChecker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    if (orders_ == 0) findings.unknown("no broker ever became a partition leader");
+    if (orders_ == 0) findings.unknown(Phrase("no broker ever became a partition leader"));
     findings.promise(
         "K-CTL-9",
-        format("{} leader changes applied, none decided before the broker's last restart",
+        Phrase("{} leader changes applied, none decided before the broker's last restart",
                orders_));
   }
 
@@ -90,7 +90,7 @@ class OrdersFitLives : public SelectiveChecker {
     if (found_alive_.contains(fact.leader)) return;
     findings.violation(
         "K-CTL-9",
-        format("broker {} leads {} in epoch {}, which was decided before the broker restarted",
+        Phrase("broker {} leads {} in epoch {}, which was decided before the broker restarted",
                fact.leader, fact.partition, fact.epoch),
         {election->second, life->second});
   }

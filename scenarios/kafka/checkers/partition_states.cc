@@ -18,6 +18,7 @@
 #include "scenarios/kafka/checkers/broker_steps.h"
 #include "scenarios/zookeeper/views/first_told.h"
 #include "sim/base/contains.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::kafka::checks {
@@ -50,7 +51,7 @@ class PartitionStatesAreValid : public scenario::StepChecker {
       if (!replicas_without(altered->isr, live_[event.node]).empty())
         findings.violation(
             "K-ISR-6",
-            format("{}: the controller accepts the ISR {} with a broker that is not alive",
+            Phrase("{}: the controller accepts the ISR {} with a broker that is not alive",
                    altered->partition, text_of_list(altered->isr)));
     } else if (const auto* assigned = event.as<ReplicasAssigned>()) {
       check_assignment(*assigned, findings);
@@ -66,7 +67,7 @@ class PartitionStatesAreValid : public scenario::StepChecker {
     if (changes_ > 0)
       findings.promise(
           "K-REP-40",
-          format("{} partition states, each a valid successor of the one before", changes_));
+          Phrase("{} partition states, each a valid successor of the one before", changes_));
   }
 
  private:
@@ -89,8 +90,8 @@ class PartitionStatesAreValid : public scenario::StepChecker {
     for (const auto& topic : request->topics) reassigned_.insert(topic.name);
   }
 
-  static std::string described(const LeaderAndIsr& state) {
-    return format("leader {}, epoch {}, ISR {}, version {}", state.leader, state.leader_epoch,
+  static Phrase described(const LeaderAndIsr& state) {
+    return Phrase("leader {}, epoch {}, ISR {}, version {}", state.leader, state.leader_epoch,
                   text_of_list(state.isr), state.version);
   }
 
@@ -128,21 +129,21 @@ class PartitionStatesAreValid : public scenario::StepChecker {
   void check_change(const TopicPartition& id, const LeaderAndIsr& before, const LeaderAndIsr& after,
                     Findings& findings) {
     ++changes_;
-    const auto require = [&](bool holds, const char* clause, const char* what) {
+    const auto require = [&](bool holds, const char* clause, const Phrase& what) {
       if (!holds)
-        findings.violation(clause, format("{}: {}: ({}) replaces ({})", id, what, described(after),
+        findings.violation(clause, Phrase("{}: {}: ({}) replaces ({})", id, what, described(after),
                                           described(before)));
     };
     if (after.leader_epoch == before.leader_epoch)
       return require(after.leader == before.leader && contains(after.isr, after.leader), "K-INV-15",
-                     "the leader changes or leaves the ISR within its epoch");
+                     Phrase("the leader changes or leaves the ISR within its epoch"));
     require(after.leader_epoch == before.leader_epoch + 1, "K-INV-13",
-            "the leader epoch does not rise by one");
+            Phrase("the leader epoch does not rise by one"));
     require(
         after.leader != before.leader || after.isr != before.isr || reassigned_.contains(id.topic),
-        "K-REP-40", "an election changes neither the leader nor the ISR");
+        "K-REP-40", Phrase("an election changes neither the leader nor the ISR"));
     require(replicas_without(after.isr, before.isr).empty() || after.isr == Replicas{after.leader},
-            "K-REP-40", "an election adds followers to the ISR");
+            "K-REP-40", Phrase("an election adds followers to the ISR"));
   }
 
   void check_election(const LeaderElected& fact, const Replicas& live, Findings& findings) {
@@ -154,17 +155,17 @@ class PartitionStatesAreValid : public scenario::StepChecker {
     if (before.leader_epoch + 1 != fact.epoch || fact.leader == before.leader ||
         fact.leader == no_broker)
       return;
-    const auto require = [&](bool holds, const char* what) {
+    const auto require = [&](bool holds, const Phrase& what) {
       if (!holds)
         findings.violation(
-            "K-REP-40", format("{}: the controller elects broker {} {}, after ({})", fact.partition,
+            "K-REP-40", Phrase("{}: the controller elects broker {} {}, after ({})", fact.partition,
                                fact.leader, what, described(before)));
     };
     require(contains(live, fact.leader) && contains(fact.replicas, fact.leader),
-            "although it is no live replica");
+            Phrase("although it is no live replica"));
     require(fact.unclean != contains(before.isr, fact.leader),
-            fact.unclean ? "uncleanly although it is in the ISR"
-                         : "from outside the ISR in a clean election");
+            fact.unclean ? Phrase("uncleanly although it is in the ISR")
+                         : Phrase("from outside the ISR in a clean election"));
   }
 
   void check_assignment(const ReplicasAssigned& fact, Findings& findings) {
@@ -174,7 +175,7 @@ class PartitionStatesAreValid : public scenario::StepChecker {
     for (const BrokerId each : history.catching_up) {
       if (contains(fact.replicas, each) && !contains(fact.adding, each))
         findings.violation(
-            "K-REP-43", format("{}: a reassignment completes before broker {} has joined the ISR",
+            "K-REP-43", Phrase("{}: a reassignment completes before broker {} has joined the ISR",
                                fact.partition, each));
     }
     if (!history.states.empty())
@@ -202,7 +203,7 @@ class PartitionStatesAreValid : public scenario::StepChecker {
         if (sent.leader != leader_during_delete && !is_stored(id, sent, sent.*version))
           findings.violation(
               "K-CTL-8",
-              format("{}: the controller sends a state that ZooKeeper never had ({})", id,
+              Phrase("{}: the controller sends a state that ZooKeeper never had ({})", id,
                      described({sent.leader, sent.leader_epoch, sent.isr, {}, sent.*version})));
       }
     }
@@ -230,7 +231,7 @@ class PartitionStatesAreValid : public scenario::StepChecker {
         for (const auto& member : asked.new_isr_with_epochs) wanted.isr.push_back(member.broker_id);
         if (results[p].error_code == ErrorCode::none && !is_stored(id, wanted, wanted.version))
           findings.violation(
-              "K-ISR-6", format("{}: the controller confirms a state that ZooKeeper never had ({})",
+              "K-ISR-6", Phrase("{}: the controller confirms a state that ZooKeeper never had ({})",
                                 id, described(wanted)));
       }
     }

@@ -7,7 +7,7 @@
 
 #include "harness/scenario/checker.h"
 #include "models/protocol/errors.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/node.h"
 
 namespace logquake::scenario {
@@ -27,7 +27,7 @@ struct Preconditions {
     if (!holds) fail(clause, otherwise, detail);
   }
   [[gnu::noinline]] void fail(const char* clause, const char* what, std::string_view detail) const {
-    findings.violation(clause, format("{} {} on {}: {}{}{}", noun, name, event.node_name, what,
+    findings.violation(clause, Phrase("{} {} on {}: {}{}{}", noun, name, event.node_name, what,
                                       detail.empty() ? "" : ": ", detail));
   }
 };

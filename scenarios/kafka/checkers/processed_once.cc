@@ -7,6 +7,7 @@
 #include "models/broker/request_faults.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -86,7 +87,7 @@ void ProcessedOnce::judge(const CleanHistory& history, Findings& findings) const
         findings.breach(
             {"K-INV-56",
              report::Harm::duplicates,
-             format("{}: two committed transactions of group {} processed the same record",
+             Phrase("{}: two committed transactions of group {} processed the same record",
                     input.second, input.first),
              {report::topic_scope(topic_of(input.second)), report::group_scope(input.first)},
              1,

@@ -15,6 +15,7 @@
 #include "scenarios/kafka/checkers/precondition.h"
 #include "scenarios/kafka/checkers/request_checkers.h"
 #include "sim/base/cached_map.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -49,7 +50,7 @@ class ProducersFollowResponses : public StepChecker {
   void at_end(const Ending& /*ending*/, Findings& findings) override {
     if (batches_ > 0)
       findings.promise("K-PRD-21",
-                       format("{} idempotent batches, each sent in its turn", batches_));
+                       Phrase("{} idempotent batches, each sent in its turn", batches_));
   }
 
  private:

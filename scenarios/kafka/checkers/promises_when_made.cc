@@ -11,7 +11,7 @@
 #include "scenarios/kafka/views/replica_ends.h"
 #include "scenarios/kafka/views/replica_logs.h"
 #include "scenarios/kafka/views/topic_identity.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -53,7 +53,7 @@ class PromisesHoldWhenMade : public SelectiveChecker {
         if (advanced->offset <= advanced->log_end) return;
         findings.violation(
             "K-INV-8",
-            format("{}: leader {} advances its high watermark to {}, but its log ends at {}",
+            Phrase("{}: leader {} advances its high watermark to {}, but its log ends at {}",
                    advanced->partition, advanced->leader, advanced->offset, advanced->log_end));
       } else if (const auto* elected = event.as<kafka::LeaderElected>()) {
         note_replicas(*elected);
@@ -68,7 +68,7 @@ class PromisesHoldWhenMade : public SelectiveChecker {
   void at_end(const Ending&, Findings& findings) override {
     findings.promise(
         "K-REP-26",
-        format("{} acks=all responses, each for records that all in-sync replicas had", answers_));
+        Phrase("{} acks=all responses, each for records that all in-sync replicas had", answers_));
   }
 
  private:
@@ -101,7 +101,7 @@ class PromisesHoldWhenMade : public SelectiveChecker {
     if (!partition.counts(fact.epoch) || found == partition.replicas.end()) return;
     const auto& leader = found->second;
     const auto what = [&fact] {
-      return format("{}: leader {} acknowledges offset {} with acks=all", fact.partition,
+      return Phrase("{}: leader {} acknowledges offset {} with acks=all", fact.partition,
                     fact.leader, fact.last_offset);
     };
     // An answer waits for the slowest partition of its request: this one may have moved by then.
@@ -109,7 +109,7 @@ class PromisesHoldWhenMade : public SelectiveChecker {
                                ? std::max(leader.high_watermark, partition.highest_watermark)
                                : leader.high_watermark;
     if (fact.last_offset >= watermark) {
-      findings.violation("K-REP-26", format("{}, but its high watermark is {}", what(), watermark));
+      findings.violation("K-REP-26", Phrase("{}, but its high watermark is {}", what(), watermark));
       return;
     }
     int holders = 0;
@@ -121,7 +121,7 @@ class PromisesHoldWhenMade : public SelectiveChecker {
     const int usual = few == few_replicas_.end() ? least_ : few->second;
     const int least = own == own_least_.end() ? usual : own->second;
     if (holders < least) {
-      findings.violation("K-REP-26", format("{}, but only {} of the required {} replicas have it",
+      findings.violation("K-REP-26", Phrase("{}, but only {} of the required {} replicas have it",
                                             what(), holders, least));
       return;
     }
@@ -129,7 +129,7 @@ class PromisesHoldWhenMade : public SelectiveChecker {
       const auto log = partition.replicas.find(member);
       if (log != partition.replicas.end() && log->second.has(fact.last_offset)) continue;
       findings.violation("K-REP-26",
-                         format("{}, but broker {}, which is in the leader's ISR, does not have it",
+                         Phrase("{}, but broker {}, which is in the leader's ISR, does not have it",
                                 what(), member));
       return;
     }
@@ -145,11 +145,12 @@ class PromisesHoldWhenMade : public SelectiveChecker {
   void judge_log(const kafka::LogLoaded& fact, Findings& findings) {
     const auto loss = ends_.load(fact);
     if (!loss) return;
-    findings.violation("K-INV-20", format("{}: the log of broker {} ends at {} after its {}, but "
-                                          "everything below offset {} was committed and {}",
-                                          fact.partition, fact.broker, fact.log_end,
-                                          loss->lost_power ? "power failure" : "process restart",
-                                          loss->expected, loss->lost_power ? "synced" : "written"));
+    findings.violation(
+        "K-INV-20", Phrase("{}: the log of broker {} ends at {} after its {}, but "
+                           "everything below offset {} was committed and {}",
+                           fact.partition, fact.broker, fact.log_end,
+                           loss->lost_power ? Phrase("power failure") : Phrase("process restart"),
+                           loss->expected, loss->lost_power ? "synced" : "written"));
   }
 
   void judge_heir(const std::string& name, kafka::BrokerId heir, kafka::LeaderEpoch epoch,
@@ -160,9 +161,10 @@ class PromisesHoldWhenMade : public SelectiveChecker {
     if (end >= partition.highest_watermark) return;
     findings.violation(
         std::string(clause),
-        format("{}: the log of broker {}, which {} epoch {}, ends at {}, but everything below "
+        Phrase("{}: the log of broker {}, which {} epoch {}, ends at {}, but everything below "
                "offset {} was committed",
-               name, heir, clause == "K-INV-4" ? "is the leader in" : "is in the ISR in", epoch,
+               name, heir,
+               clause == "K-INV-4" ? Phrase("is the leader in") : Phrase("is in the ISR in"), epoch,
                end, partition.highest_watermark));
   }
 
@@ -181,7 +183,7 @@ class PromisesHoldWhenMade : public SelectiveChecker {
         continue;
       findings.violation(
           "K-INV-16",
-          format("{}: broker {} joins the ISR with log end offset {}, but needs at least {}",
+          Phrase("{}: broker {} joins the ISR with log end offset {}, but needs at least {}",
                  fact.partition, member, end, needed));
     }
   }
@@ -199,7 +201,7 @@ class PromisesHoldWhenMade : public SelectiveChecker {
       if (log != partition.replicas.end() && log->second.has(fact.offset - 1)) continue;
       return findings.violation(
           "K-INV-6",
-          format("{}: leader {} advances its high watermark to {}, but the log of broker {}, which "
+          Phrase("{}: leader {} advances its high watermark to {}, but the log of broker {}, which "
                  "is in the controller's ISR, ends at {}",
                  fact.partition, fact.leader, fact.offset, member, reach_of(partition, member)),
           {id});
@@ -229,7 +231,7 @@ class RolesAndStarts : public SelectiveChecker {
       auto& start = replicas_[{moved->broker, moved->partition}].start;
       if (moved->log_start < start) {
         findings.violation(
-            "K-INV-9", format("{0}: the log start offset of broker {1} moves back from {3} to {2}",
+            "K-INV-9", Phrase("{0}: the log start offset of broker {1} moves back from {3} to {2}",
                               moved->partition, moved->broker, moved->log_start, start));
       }
       start = moved->log_start;
@@ -245,7 +247,7 @@ class RolesAndStarts : public SelectiveChecker {
   void at_end(const Ending&, Findings& findings) override {
     findings.promise(
         "K-INV-13",
-        format("{} transitions to leader or follower, none to an earlier epoch", roles_));
+        Phrase("{} transitions to leader or follower, none to an earlier epoch", roles_));
   }
 
  private:
@@ -261,7 +263,7 @@ class RolesAndStarts : public SelectiveChecker {
     if (epoch < known) {
       findings.violation(
           "K-INV-13",
-          format("{}: broker {} becomes leader or follower in epoch {} after it was in epoch {}",
+          Phrase("{}: broker {} becomes leader or follower in epoch {} after it was in epoch {}",
                  partition, broker, epoch, known));
     }
     known = epoch;

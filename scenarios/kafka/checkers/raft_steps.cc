@@ -12,6 +12,7 @@
 #include "scenarios/common/disk_damage.h"
 #include "scenarios/kafka/checkers/broker_steps.h"
 #include "sim/base/contains.h"
+#include "sim/base/phrase.h"
 #include "sim/disk/disk.h"
 #include "sim/node.h"
 #include "sim/trace/kernel_facts.h"
@@ -157,7 +158,7 @@ class RaftNodeRules {
     if (clause_ == nullptr) return;
     findings.violation(
         std::exchange(clause_, nullptr),
-        format("the Raft node on {} {} ({} in epoch {}, log end {}, high watermark {})", node,
+        Phrase("the Raft node on {} {} ({} in epoch {}, log end {}, high watermark {})", node,
                mistake_, name_of(role_), election_.epoch, position_.end, high_watermark_));
   }
 
@@ -353,7 +354,7 @@ class RaftStepsAreValid : public scenario::StepChecker {
     if (steps_ > 0)
       findings.promise(
           "K-KR-2",
-          format("{} Raft steps, each justified by messages and stored before it took effect",
+          Phrase("{} Raft steps, each justified by messages and stored before it took effect",
                  steps_));
   }
 

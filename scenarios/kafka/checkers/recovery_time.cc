@@ -10,7 +10,7 @@
 #include "scenarios/common/checker_factory.h"
 #include "scenarios/kafka/checkers/checkers.h"
 #include "sim/base/cached_map.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -55,11 +55,10 @@ class RecoversInTime : public SelectiveChecker {
       if (const auto idle = longest_idle(stall); idle > bound)
         return findings.violation(
             "K-INV-82",
-            format("no progress for {} after healing, although the timeouts explain only {}: {}",
-                   logquake::to_text(std::chrono::ceil<std::chrono::seconds>(idle)),
-                   logquake::to_text(bound), stall.line));
+            Phrase("no progress for {} after healing, although the timeouts explain only {}: {}",
+                   std::chrono::ceil<std::chrono::seconds>(idle), bound, stall.line));
     }
-    findings.promise("K-INV-82", "no stall after healing outlasted the timeouts in force");
+    findings.promise("K-INV-82", Phrase("no stall after healing outlasted the timeouts in force"));
   }
 
  private:

@@ -16,6 +16,7 @@
 #include "scenarios/kafka/views/segment_files.h"
 #include "scenarios/kafka/views/transaction_log.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/node.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -36,7 +37,7 @@ class CompactionAudit {
         producer_age_(producer_age) {}
 
   /// What it did wrong; empty if nothing.
-  std::string mistake(const sim::Disk& disk, const std::string& folder) && {
+  Phrase mistake(const sim::Disk& disk, const std::string& folder) && {
     const auto before = batches_in(fact_.input);
     if (before.empty()) return {};
     const auto last = before.back().header.last_offset();
@@ -45,7 +46,7 @@ class CompactionAudit {
     if (at != segments.begin()) --at;
     for (; at != segments.end() && at->first <= last; ++at) {
       if (at->second.was_renamed_unsynced)
-        return format("swaps in {} before it is synced", at->second.path);
+        return Phrase("swaps in {} before it is synced", at->second.path);
       for (auto& batch : batches_in(disk.peek(at->second.path, 0, at->second.size))) {
         const auto base = batch.header.base_offset;
         after_[base] = std::move(batch);
@@ -63,7 +64,7 @@ class CompactionAudit {
     }
     if (!keys_.empty()) return keys_.begin()->second;
     if (!producers_.empty())
-      return format("removes the last batch of producer {}", *producers_.begin());
+      return Phrase("removes the last batch of producer {}", *producers_.begin());
     return mistake_;
   }
 
@@ -102,7 +103,7 @@ class CompactionAudit {
       producers_.insert(header.producer_id);
     if (is_steady_ && kept.header.has_delete_horizon && !header.has_delete_horizon &&
         kept.header.base_timestamp - fact_.began_ms < fact_.config->delete_retention / 1ms)
-      mistake_ = format("keeps the tombstones at offset {} for less than delete.retention.ms",
+      mistake_ = Phrase("keeps the tombstones at offset {} for less than delete.retention.ms",
                         header.base_offset);
     auto survivor = kept.records.begin();
     for (const auto& each : old.records) {
@@ -113,7 +114,7 @@ class CompactionAudit {
         continue;
       }
       if (survivor->record != each.record)
-        mistake_ = format("changes the record at offset {}", offset);
+        mistake_ = Phrase("changes the record at offset {}", offset);
       ++survivor;
     }
   }
@@ -122,7 +123,7 @@ class CompactionAudit {
                     const kafka::wire::BatchHeader& header) {
     const auto lag = fact_.config->min_compaction_lag / 1ms;
     if (is_steady_ && lag > 0 && header.max_timestamp > fact_.began_ms - lag)
-      mistake_ = format("removes offset {} within min.compaction.lag.ms", offset);
+      mistake_ = Phrase("removes offset {} within min.compaction.lag.ms", offset);
     const bool has_expired =
         !record.value && header.has_delete_horizon && header.base_timestamp <= fact_.began_ms;
     if (!record.key || has_expired || is_hidden(offset)) return;
@@ -141,7 +142,7 @@ class CompactionAudit {
   // Removals that are mistakes unless something newer follows.
   std::map<std::string, std::string> keys_;
   std::set<kafka::ProducerId> producers_;
-  std::string mistake_;
+  Phrase mistake_;
 };
 
 class RemovalsAreAllowed : public SelectiveChecker {
@@ -182,10 +183,10 @@ class RemovalsAreAllowed : public SelectiveChecker {
   void at_end(const Ending&, Findings& findings) override {
     if (compactions_ > 0)
       findings.promise("K-INV-21",
-                       format("{} compactions kept the newest record of each key", compactions_));
+                       Phrase("{} compactions kept the newest record of each key", compactions_));
     if (deletions_ > 0)
       findings.promise("K-INV-22",
-                       format("{} segments deleted, each beyond its retention", deletions_));
+                       Phrase("{} segments deleted, each beyond its retention", deletions_));
   }
 
  private:
@@ -206,7 +207,7 @@ class RemovalsAreAllowed : public SelectiveChecker {
     auto& log = partition.logs[event.node];
     if (!log.has_led && fact.log_start > partition.released)
       findings.violation("K-INV-22",
-                         format("{}: follower {} moves its log start offset to {}, but no replica "
+                         Phrase("{}: follower {} moves its log start offset to {}, but no replica "
                                 "has deleted anything from offset {} on",
                                 fact.partition, fact.broker, fact.log_start, partition.released));
     log.start = fact.log_start;
@@ -244,7 +245,7 @@ class RemovalsAreAllowed : public SelectiveChecker {
     if (fact.end_offset <= log.start || is_beyond_retention(fact, log.folder, *event.machine))
       return;
     findings.violation("K-INV-22",
-                       format("{}: broker {} deletes offsets {} to {}, which cleanup.policy={}, "
+                       Phrase("{}: broker {} deletes offsets {} to {}, which cleanup.policy={}, "
                               "retention.bytes={} and retention.ms={} require it to keep",
                               fact.partition, fact.broker, fact.base_offset, fact.end_offset - 1,
                               fact.config->cleanup_policy, fact.config->retention_bytes,
@@ -257,12 +258,12 @@ class RemovalsAreAllowed : public SelectiveChecker {
     ++compactions_;
     const auto& log = partitions_[fact.partition].logs[event.node];
     const auto mistake = is_steady_ && !fact.config->compacts()
-                             ? "runs although cleanup.policy does not ask for it"
+                             ? Phrase("runs although cleanup.policy does not ask for it")
                              : CompactionAudit(fact, log.start, is_steady_ && log.is_steady,
                                                producer_age_, *transactions_)
                                    .mistake(event.machine->disk(), log.folder);
     if (!mistake.empty())
-      findings.violation("K-INV-21", format("{}: compaction on broker {} {}", fact.partition,
+      findings.violation("K-INV-21", Phrase("{}: compaction on broker {} {}", fact.partition,
                                             fact.broker, mistake));
   }
 

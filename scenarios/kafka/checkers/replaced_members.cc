@@ -13,6 +13,7 @@
 #include "scenarios/kafka/views/replica_logs.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -42,7 +43,7 @@ class ReplacedMembersStayGone : public SelectiveChecker {
 
   void at_end(const Ending&, Findings& findings) override {
     findings.promise("K-INV-64",
-                     format("{} static members were replaced, each once", gone_.size()));
+                     Phrase("{} static members were replaced, each once", gone_.size()));
   }
 
  private:
@@ -52,7 +53,7 @@ class ReplacedMembersStayGone : public SelectiveChecker {
     const auto [earlier, is_first] = gone_.try_emplace(predecessor.mapped(), id);
     if (is_first) return;
     const auto what =
-        format("group {} has the static member {} again, although it had been replaced", fact.group,
+        Phrase("group {} has the static member {} again, although it had been replaced", fact.group,
                earlier->first);
     if (const auto* excuse = excuse_of(fact.group, replaced_at_.at(earlier->first)))
       return findings.breach({"K-INV-64",

@@ -8,6 +8,7 @@
 #include "models/protocol/offset_for_leader_epoch.h"
 #include "models/protocol/produce.h"
 #include "sim/base/contains.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::kafka::checks {
 namespace {
@@ -202,12 +203,12 @@ struct ResponseRules {
     if (broker_epoch != no_broker_epoch && broker_epoch < own && registered <= span.taken)
       findings.violation(
           "K-CTL-9",
-          format("broker {} accepts a request for its broker epoch {}, although it is in epoch {}",
+          Phrase("broker {} accepts a request for its broker epoch {}, although it is in epoch {}",
                  broker.id, broker_epoch, own));
     if (controller_epoch < highest && seen < span.taken)
       findings.violation(
           "K-CTL-9",
-          format("broker {} accepts a request of controller epoch {} after one of epoch {}",
+          Phrase("broker {} accepts a request of controller epoch {} after one of epoch {}",
                  broker.id, controller_epoch, highest));
     if (controller_epoch > highest) broker.controller_epoch = {controller_epoch, span.handled};
   }

@@ -13,6 +13,7 @@
 #include "scenarios/kafka/checkers/replica_files.h"
 #include "scenarios/kafka/checkers/replica_responses.h"
 #include "sim/base/contains.h"
+#include "sim/base/phrase.h"
 #include "sim/node.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -44,7 +45,7 @@ class ReplicaStepsAreValid : public scenario::StepChecker {
     if (commits_ > 0)
       findings.promise(
           "K-REP-20",
-          format("{} high watermark updates, each after fetches from the whole ISR", commits_));
+          Phrase("{} high watermark updates, each after fetches from the whole ISR", commits_));
   }
 
  private:

@@ -10,8 +10,8 @@
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/workloads/produce_workload.h"
 #include "sim/base/cached_map.h"
-#include "sim/base/format.h"
 #include "sim/base/hot.h"
+#include "sim/base/phrase.h"
 #include "sim/fault.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -40,7 +40,7 @@ class EverySendEnds : public SelectiveChecker {
     } else if (const auto* failed = event.as<client::RecordFailed>()) {
       end(failed->client, {failed->session, failed->send}, event.at, findings);
     } else if (const auto* started = event.as<client::ProducerStarted>()) {
-      tell_forgotten(started->client, "its producer was closed", findings);
+      tell_forgotten(started->client, Phrase("its producer was closed"), findings);
     } else if (const auto* exited = event.as<sim::NodeExited>()) {
       // An application that exits on a fatal error does not wait for its other sends.
       for (auto& [name, producer] : producers_) {
@@ -61,9 +61,9 @@ class EverySendEnds : public SelectiveChecker {
   void at_end(const Ending& ending, Findings& findings) override {
     if (ending.healed && ending.pending.empty() && ending.excused.empty()) {
       for (const auto& [name, timeout] : timeouts_)
-        tell_forgotten(name, "the workload has ended", findings);
+        tell_forgotten(name, Phrase("the workload has ended"), findings);
     }
-    findings.promise("K-PRD-13", format("{} records sent, each acknowledged or failed", ended_));
+    findings.promise("K-PRD-13", Phrase("{} records sent, each acknowledged or failed", ended_));
   }
 
  private:
@@ -94,19 +94,19 @@ class EverySendEnds : public SelectiveChecker {
     if (taken <= timeout + tolerance || excused_.contains(name)) return;
     findings.violation(
         "K-PRD-13",
-        format(
+        Phrase(
             "{}: the send of record {} completed only after {}, although delivery.timeout.ms is {}",
-            name, send.second, to_text(taken), to_text(timeout)));
+            name, send.second, taken, timeout));
   }
 
-  void tell_forgotten(const std::string& name, std::string_view since, Findings& findings) {
+  void tell_forgotten(const std::string& name, const Phrase& since, Findings& findings) {
     const auto producer = producers_.find(name);
     if (producer == producers_.end()) return;
     const auto open = std::exchange(producer->second.open, {});
     if (open.empty() || excused_.contains(name)) return;
     findings.violation(
         "K-PRD-13",
-        format("{}: {}, but {} sends have neither succeeded nor failed, starting with record {}",
+        Phrase("{}: {}, but {} sends have neither succeeded nor failed, starting with record {}",
                name, since, open.size(), open.begin()->first.second));
   }
 

@@ -12,7 +12,7 @@
 #include "scenarios/kafka/views/clean_history.h"
 #include "scenarios/kafka/views/doomed_topics.h"
 #include "sim/base/cached_map.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/node.h"
 #include "sim/trace/shared_view.h"
 
@@ -49,9 +49,10 @@ class SequencesGoOn : public SelectiveChecker {
   }
 
   void at_end(const Ending&, Findings& findings) override {
-    if (judged_ == 0) findings.unknown("no idempotent producer has written two batches to a log");
+    if (judged_ == 0)
+      findings.unknown(Phrase("no idempotent producer has written two batches to a log"));
     findings.promise("K-INV-42",
-                     format("{} batches, each continuing its producer's sequence", judged_));
+                     Phrase("{} batches, each continuing its producer's sequence", judged_));
   }
 
  private:
@@ -97,13 +98,13 @@ class SequencesGoOn : public SelectiveChecker {
       return findings.breach(
           {"K-INV-42",
            Harm::loss,
-           format("{}: a producer's sequence numbers have a gap", fact.partition),
+           Phrase("{}: a producer's sequence numbers have a gap", fact.partition),
            {report::topic_scope(topic_of(fact.partition))}},
           excuse->grant());
     }
     const bool is_gap = fact.producer_epoch >= last.epoch && fact.base_sequence > expected;
     findings.violation(is_gap ? "K-INV-42" : "K-INV-19",
-                       format("{}: leader {} accepts sequence {} in epoch {} of producer {}, but "
+                       Phrase("{}: leader {} accepts sequence {} in epoch {} of producer {}, but "
                               "according to its log the next is sequence {} in epoch {}",
                               fact.partition, fact.broker, fact.base_sequence, fact.producer_epoch,
                               fact.producer_id, last.next_sequence, last.epoch),

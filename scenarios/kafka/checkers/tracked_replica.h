@@ -12,6 +12,7 @@
 #include "models/broker/replication/steps.h"
 #include "sim/base/cached_map.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::kafka::checks {
 
@@ -67,7 +68,7 @@ struct TrackedReplica {
     constexpr std::array roles{"no role", "leader", "follower"};
     findings.violation(
         clause,
-        format("{}: broker {} {} ({}, epoch {}, log start {}, high watermark {}, log end {})", name,
+        Phrase("{}: broker {} {} ({}, epoch {}, log start {}, high watermark {}, log end {})", name,
                broker, what, roles.at(static_cast<std::size_t>(role)), epoch, start, high_watermark,
                end));
   }

@@ -15,7 +15,7 @@
 #include "models/protocol/wire/record_batch.h"
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/views/topic_identity.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -50,7 +50,7 @@ class TransactionStatesAreStored : public SelectiveChecker {
     if (checked_ > 0)
       findings.promise(
           "K-INV-50",
-          format("{} transaction states, each replicated before it took effect", checked_));
+          Phrase("{} transaction states, each replicated before it took effect", checked_));
   }
 
  private:
@@ -110,7 +110,7 @@ class TransactionStatesAreStored : public SelectiveChecker {
     if (replicated.contains(fact.to)) return;
     findings.violation(
         "K-INV-50",
-        format("the coordinator on broker {} takes transaction {} to {} before that "
+        Phrase("the coordinator on broker {} takes transaction {} to {} before that "
                "record is replicated in {}",
                fact.coordinator, fact.transactional_id, fact.to, kafka::transactions_topic));
   }
@@ -126,7 +126,7 @@ class TransactionStatesAreStored : public SelectiveChecker {
           marked_[prepared.producer_id].contains(to_string(partition)))
         continue;
       return findings.violation(
-          "K-INV-50", format("transaction {} is {}, but its marker in {} is not replicated",
+          "K-INV-50", Phrase("transaction {} is {}, but its marker in {} is not replicated",
                              fact.transactional_id, fact.to, partition));
     }
     marked_.erase(prepared.producer_id);

@@ -15,6 +15,7 @@
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "scenarios/kafka/views/topic_identity.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 #include "sim/trace/kind_filter.h"
 
@@ -132,7 +133,7 @@ class TransactionsAreAtomic : public Checker {
     if (log().is_used())
       findings.promise(
           "K-INV-50",
-          format(
+          Phrase(
               "{} transactions checked for atomicity, and {} read_committed records for visibility",
               judged_.size(), reads_));
   }
@@ -169,7 +170,7 @@ class TransactionsAreAtomic : public Checker {
 
   void judge_outcome(const Transaction& transaction, Findings& findings) {
     judged_.insert(transaction.began);
-    const auto accuse = [&](const char* clause, report::Harm harm, std::string_view what,
+    const auto accuse = [&](const char* clause, report::Harm harm, const Phrase& what,
                             const Grant& grant) {
       std::vector<std::string> scopes;
       scopes.reserve(transaction.partitions.size());
@@ -177,7 +178,7 @@ class TransactionsAreAtomic : public Checker {
         scopes.push_back(report::topic_scope(topic_of(partition)));
       findings.breach({clause,
                        harm,
-                       format("a transaction of {} {}", transaction.client, what),
+                       Phrase("a transaction of {} {}", transaction.client, what),
                        scopes,
                        1,
                        {transaction.began}},
@@ -186,21 +187,23 @@ class TransactionsAreAtomic : public Checker {
     if (transaction.has_committed_batch && !transaction.asked_to_commit) {
       auto grant = history_->grant_for(transaction);
       if (!grant && !verifies_partitions_ && !transaction.is_v2)
-        grant = {&excuses::hanging_transaction, "a later transaction's marker has closed it"};
-      accuse("K-INV-53", report::Harm::duplicates,
-             "has records committed, although its producer did not commit it (aborted read)",
-             grant);
+        grant = {&excuses::hanging_transaction,
+                 Phrase("a later transaction's marker has closed it")};
+      accuse(
+          "K-INV-53", report::Harm::duplicates,
+          Phrase("has records committed, although its producer did not commit it (aborted read)"),
+          grant);
     } else if (transaction.has_aborted_batch && transaction.was_told_committed) {
       accuse("K-INV-93", report::Harm::loss,
-             "was committed, but records of it are aborted (lost write)",
+             Phrase("was committed, but records of it are aborted (lost write)"),
              history_->grant_for(transaction));
     } else if (transaction.has_aborted_batch && transaction.has_committed_batch) {
       accuse("K-INV-50", report::Harm::loss,
-             "is partly committed and partly aborted (torn transaction)",
+             Phrase("is partly committed and partly aborted (torn transaction)"),
              history_->grant_for(transaction));
     } else if (transaction.was_told_committed && failed_sends_.contains(transaction.began)) {
-      accuse("K-INV-93", report::Harm::loss, "was committed, although one of its sends had failed",
-             {});
+      accuse("K-INV-93", report::Harm::loss,
+             Phrase("was committed, although one of its sends had failed"), {});
     }
   }
 
@@ -209,7 +212,7 @@ class TransactionsAreAtomic : public Checker {
     const auto written = written_under_v2_.find({fact.producer_id, fact.producer_epoch});
     if (written == written_under_v2_.end() || fact.base_sequence < 0) return;
     if (written->second.insert(fact.partition).second && fact.base_sequence != 0)
-      findings.violation("K-INV-41", format("{}: the first batch of a transaction has sequence {}, "
+      findings.violation("K-INV-41", Phrase("{}: the first batch of a transaction has sequence {}, "
                                             "so it has overtaken an earlier one",
                                             fact.partition, fact.base_sequence));
   }
@@ -224,14 +227,14 @@ class TransactionsAreAtomic : public Checker {
     if (!is_aborted && (!open || fact.offset < *open)) return;
     const auto* lost =
         history_->excuse_from(partition, is_aborted ? fact.offset : open.value_or(fact.offset));
-    findings.breach(
-        {"K-INV-51",
-         report::Harm::duplicates,
-         format("{}: {} reads with read_committed, but receives a record {}", partition,
-                fact.client,
-                is_aborted ? "of an aborted transaction" : "at or above the last stable offset"),
-         {report::topic_scope(fact.partition.topic)}},
-        lost == nullptr ? Grant{} : lost->grant());
+    findings.breach({"K-INV-51",
+                     report::Harm::duplicates,
+                     Phrase("{}: {} reads with read_committed, but receives a record {}", partition,
+                            fact.client,
+                            is_aborted ? Phrase("of an aborted transaction")
+                                       : Phrase("at or above the last stable offset")),
+                     {report::topic_scope(fact.partition.topic)}},
+                    lost == nullptr ? Grant{} : lost->grant());
   }
 
   void judge_error(const kafka::client::TransactionFailed& fact, Findings& findings) {
@@ -258,12 +261,13 @@ class TransactionsAreAtomic : public Checker {
     if (!grant &&
         (claims.moved > producer.previous_began ||
          (claims.coordinators.size() > 1 && std::ranges::any_of(claims.coordinators, is_stale))))
-      grant = {&excuses::stale_transaction_coordinator,
-               "its transaction coordinator has moved, and the old one may have answered from "
-               "another state",
-               {claims.moved}};
+      grant = {
+          &excuses::stale_transaction_coordinator,
+          Phrase("its transaction coordinator has moved, and the old one may have answered from "
+                 "another state"),
+          {claims.moved}};
     findings.breach({"K-INV-92", report::Harm::outage,
-                     format("{} is the only producer with transactional id {}, but gets {}",
+                     Phrase("{} is the only producer with transactional id {}, but gets {}",
                             fact.client, producer.id, name_of(fact.error))},
                     grant);
   }

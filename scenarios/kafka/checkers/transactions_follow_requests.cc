@@ -19,6 +19,7 @@
 #include "scenarios/kafka/checkers/request_checkers.h"
 #include "scenarios/kafka/checkers/stored_batches.h"
 #include "scenarios/kafka/views/topic_identity.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -49,7 +50,7 @@ class TransactionsFollowRequests : public StepChecker {
     if (records_ > 0)
       findings.promise(
           "K-INV-58",
-          format("{} transaction states, each caused by a valid request or a timeout", records_));
+          Phrase("{} transaction states, each caused by a valid request or a timeout", records_));
   }
 
  private:

@@ -6,7 +6,7 @@
 #include "models/zookeeper/facts.h"
 #include "models/zookeeper/service/reply_facts.h"
 #include "scenarios/kafka/checkers/checkers.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -28,14 +28,14 @@ class AcknowledgedWritesSurvive : public SelectiveChecker {
       if (is_ensemble_ || recovered->zxid >= last_) return;
       findings.violation(
           "Z-INV-6",
-          format("{} recovered only up to zxid {}, but the write to {} at zxid {} was acknowledged",
+          Phrase("{} recovered only up to zxid {}, but the write to {} at zxid {} was acknowledged",
                  event.node_name, recovered->zxid, path_, last_),
           {last_fact_});
     }
   }
   void at_end(const Ending&, Findings& findings) override {
     if (!is_ensemble_)
-      findings.promise("Z-INV-6", format("{} acknowledged writes to ZooKeeper", writes_));
+      findings.promise("Z-INV-6", Phrase("{} acknowledged writes to ZooKeeper", writes_));
   }
 
  private:
@@ -59,14 +59,14 @@ class EventsBeforeReplies : public SelectiveChecker {
       if (fired->session != last_.session || fired->zxid != last_.zxid || event.at != last_.at)
         return;
       findings.violation("Z-INV-19",
-                         format("session {} was sent the watch event for {} after the reply to its "
+                         Phrase("session {} was sent the watch event for {} after the reply to its "
                                 "own write at zxid {}",
                                 zookeeper::hex_of(fired->session), fired->path, fired->zxid),
                          {last_.fact});
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("Z-INV-19", format("{} watch events", events_));
+    findings.promise("Z-INV-19", Phrase("{} watch events", events_));
   }
 
  private:
@@ -91,14 +91,13 @@ class SessionsEndRight : public SelectiveChecker {
       if (expired->silence >= expired->timeout) return;
       findings.violation(
           "Z-INV-13",
-          format("session {} expired after {} without a heartbeat, before its timeout of {}",
-                 zookeeper::hex_of(expired->session), to_text(expired->silence),
-                 to_text(expired->timeout)));
+          Phrase("session {} expired after {} without a heartbeat, before its timeout of {}",
+                 zookeeper::hex_of(expired->session), expired->silence, expired->timeout));
     } else if (const auto* closed = event.as<zookeeper::SessionClosed>()) {
       ++ends_;
       if (closed->left_behind == 0) return;
       findings.violation("Z-INV-12",
-                         format("session {} is closed, but {} of its ephemeral znodes still exist",
+                         Phrase("session {} is closed, but {} of its ephemeral znodes still exist",
                                 zookeeper::hex_of(closed->session), closed->left_behind));
     } else if (const auto* broken = event.as<zookeeper::ConnectionClosed>()) {
       if (broken->why == "replaced") replaced_ = Replaced{broken->session, event.at, event.id};
@@ -113,13 +112,13 @@ class SessionsEndRight : public SelectiveChecker {
       if (event.id != replaced->fact + 1) return;
       findings.violation(
           "Z-SE-13",
-          format("{} sent a wrong password for session {}, which disconnected the session's owner",
+          Phrase("{} sent a wrong password for session {}, which disconnected the session's owner",
                  refused->client, zookeeper::hex_of(replaced->session)),
           {replaced->fact});
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.promise("Z-INV-12", format("{} ZooKeeper sessions ended", ends_));
+    findings.promise("Z-INV-12", Phrase("{} ZooKeeper sessions ended", ends_));
   }
 
  private:

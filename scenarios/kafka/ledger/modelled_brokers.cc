@@ -5,6 +5,7 @@
 #include "models/protocol/wire/record_batch.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/views/cluster_view.h"
+#include "sim/base/phrase.h"
 #include "sim/disk/disk.h"
 #include "sim/node.h"
 #include "sim/simulation.h"
@@ -139,7 +140,7 @@ std::optional<TransactionLog::Visibility> ModelledBrokers::visibility(
 
 Outcome ModelledBrokers::why_lost(const PartitionRecords& records,
                                   const StoredRecord& record) const {
-  const auto lost = [&](AllowedBy allowed_by, std::string why) {
+  const auto lost = [&](AllowedBy allowed_by, Phrase why) {
     return Outcome{Column::lost, std::move(allowed_by), std::move(why), record.fact};
   };
   const kafka::Offset offset(record.offset);
@@ -159,14 +160,15 @@ Outcome ModelledBrokers::why_lost(const PartitionRecords& records,
     return lost(record.acks == 0 ? causes::acks_0 : excuses::acks_1,
                 excuse != nullptr && !is_hole_of_former_leader
                     ? excuse->why
-                    : "the leader changed before a follower had them");
+                    : Phrase("the leader changed before a follower had them"));
   }
-  if (excuse == nullptr) return lost(causes::none, "they are missing from the leader's log");
+  if (excuse == nullptr)
+    return lost(causes::none, Phrase("they are missing from the leader's log"));
   if (records.replicas == 1) return lost(causes::single_replica, excuse->why);
   if (records.survives_power_loss && record.was_committed && record.in_sync > 1 &&
       (excuse->entry == &excuses::unsynced_power_loss ||
        excuse->entry == &excuses::lost_broker_disk))
-    return lost(causes::none, "an eligible leader replica lacked them: " + excuse->why);
+    return lost(causes::none, Phrase("an eligible leader replica lacked them: {}", excuse->why));
   if (record.in_sync == 1) return lost(causes::one_in_sync, excuse->why);
   return lost(
       excuse->entry == &excuses::lost_segment ? excuses::unsynced_power_loss : *excuse->entry,
@@ -175,14 +177,14 @@ Outcome ModelledBrokers::why_lost(const PartitionRecords& records,
 
 Outcome ModelledBrokers::why_unreadable(const PartitionRecords& /*records*/,
                                         const StoredRecord& /*record*/) const {
-  return pending("the partition has no leader");
+  return pending(Phrase("the partition has no leader"));
 }
 
 Outcome ModelledBrokers::why_unstored(const PartitionRecords& /*records*/, const UnstoredSend& send,
                                       Instant now) const {
-  if (now - send.at < time_in_flight) return pending("they are in flight to the broker");
+  if (now - send.at < time_in_flight) return pending(Phrase("they are in flight to the broker"));
   return {Column::lost, causes::acks_0,
-          "the producer does not wait for acknowledgements, and no broker appended them",
+          Phrase("the producer does not wait for acknowledgements, and no broker appended them"),
           send.fact};
 }
 

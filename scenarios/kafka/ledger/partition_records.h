@@ -14,6 +14,7 @@
 #include "models/client/facts.h"
 #include "models/protocol/wire/record_batch.h"
 #include "scenarios/kafka/views/transaction_log.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 
@@ -120,7 +121,7 @@ class PartitionRecords {
   std::set<Instant> retries;         // of simulated producers
   std::set<Instant> sequence_gaps;   // when one of them had a reason to raise its epoch
   bool survives_power_loss = false;  // with eligible leader replicas, until a last-resort election
-  std::string early_expiry;          // the reason for the first record that has_expired_early
+  Phrase early_expiry;               // the reason for the first record that has_expired_early
   bool has_reused_offsets = false;
   bool is_deleted = false;
   /// From this time on a leader may have lacked compacted records that the observed log still has.

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "scenarios/kafka/excuses.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 namespace {
@@ -45,7 +46,7 @@ bool has_grown_between(const ProcessedRecord& older, const ProcessedRecord& newe
 report::FlowCause why_overtaken(const TopicReader& reader, const std::vector<RecordFates>& fates,
                                 const FirstSends& first_sends, const ProcessedRecord& older,
                                 const ProcessedRecord& newer) {
-  const auto because = [&](AllowedBy allowed_by, std::string why, bool is_upstream = false) {
+  const auto because = [&](AllowedBy allowed_by, Phrase why, bool is_upstream = false) {
     return flow_cause(report::Harm::reordering, std::move(allowed_by), std::move(why),
                       {newer.record().fact, older.record().fact}, is_upstream);
   };
@@ -53,20 +54,21 @@ report::FlowCause why_overtaken(const TopicReader& reader, const std::vector<Rec
     return because(
         has_grown_between(older, newer, fates, first_sends) ? causes::added_partitions
                                                             : causes::split_key,
-        "later records of their keys went to another partition, and were processed first");
+        Phrase("later records of their keys went to another partition, and were processed first"));
   if (older.number > newer.number)
-    return because(fates[older.records->id].why_stored_late(older.number).empty()
-                       ? causes::none
-                       : causes::late_retry,
-                   "the producer's retry was stored after a later record with the same key", true);
+    return because(
+        fates[older.records->id].why_stored_late(older.number).empty() ? causes::none
+                                                                       : causes::late_retry,
+        Phrase("the producer's retry was stored after a later record with the same key"), true);
   if (!reader.has_jumped_between(*older.records, older.number, newer.number))
-    return because(causes::none,
-                   "they were processed after later records of their partition, although the group "
-                   "never rewound");
+    return because(
+        causes::none,
+        Phrase("they were processed after later records of their partition, although the group "
+               "never rewound"));
   return because(
       reader.options().commits_early.empty() ? causes::rewind : reader.options().commits_early,
-      "later records of their keys were processed first, by another member or before "
-      "the group went back");
+      Phrase("later records of their keys were processed first, by another member or before "
+             "the group went back"));
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 #include "scenarios/kafka/ledger/read_count.h"
 
 #include "scenarios/kafka/excuses.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 
@@ -13,7 +14,8 @@ Outcome ReaderView::outcome(const RecordFates& fates, RecordNumber number, bool 
       const auto cause = is_read_committed()
                              ? entry_of(fates.brokers().why_torn(*records[number].transaction))
                              : causes::read_uncommitted;
-      return {Column::duplicated, cause, "the group processed records of an aborted transaction",
+      return {Column::duplicated, cause,
+              Phrase("the group processed records of an aborted transaction"),
               records[number].fact};
     }
   }

@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "scenarios/kafka/excuses.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 namespace {
@@ -104,7 +105,7 @@ Outcome RecordFates::outcome(RecordNumber number) const {
   if (const auto& own = (*records_)[number].transaction;
       own && own->session != 0 && !own->asked_to_commit && !brokers_->sees_inside())
     return {Column::duplicated, entry_of(brokers_->why_torn(*own)),
-            "they are committed, although their producer never asked for it",
+            Phrase("they are committed, although their producer never asked for it"),
             (*records_)[number].fact};
   auto fate = (*this)[number];
   const auto is_stored = [](Fate each) { return each == Fate::in_log || each == Fate::expired; };
@@ -125,15 +126,15 @@ Outcome RecordFates::outcome(RecordNumber number) const {
   if (fate == Fate::leaderless) return brokers_->why_unreadable(*records_, (*records_)[number]);
   if (fate == Fate::compacted) return why_compacted(number);
   if (fate == Fate::deleted)
-    return {Column::removed, excuses::deleted_topic, "the topic was deleted"};
+    return {Column::removed, excuses::deleted_topic, Phrase("the topic was deleted")};
   return why_lost(number);
 }
 
 Outcome RecordFates::outcome(const UnstoredSend& send, Instant now) const {
   if (records_->is_deleted || (records_->follows_deleted && send.acks != 0))
-    return {Column::removed, excuses::deleted_topic, "the topic was deleted"};
+    return {Column::removed, excuses::deleted_topic, Phrase("the topic was deleted")};
   if (send.acks != 0)
-    return {Column::lost, causes::none, "no broker ever appended them", send.fact};
+    return {Column::lost, causes::none, Phrase("no broker ever appended them"), send.fact};
   return brokers_->why_unstored(*records_, send, now);
 }
 
@@ -144,32 +145,38 @@ std::optional<Outcome> RecordFates::why_invisible(RecordNumber number) const {
   const auto seen = brokers_->visibility(*records_, record);
   const bool counts = transaction.was_told_committed || transaction.has_committed_batch;
   if (seen ? seen == TransactionLog::Visibility::committed : counts) return std::nullopt;
-  if (seen == TransactionLog::Visibility::open) return pending("their transaction is still open");
+  if (seen == TransactionLog::Visibility::open)
+    return pending(Phrase("their transaction is still open"));
   if (!counts)
-    return Outcome{Column::removed, causes::aborted_transaction, "their transaction was aborted"};
+    return Outcome{Column::removed, causes::aborted_transaction,
+                   Phrase("their transaction was aborted")};
   const auto grant = brokers_->why_torn(transaction);
   return Outcome{Column::lost, entry_of(grant),
-                 "they were aborted, although their transaction was committed", record.fact};
+                 Phrase("they were aborted, although their transaction was committed"),
+                 record.fact};
 }
 
 Outcome RecordFates::why_stored_twice(RecordNumber number) const {
   const auto& record = (*records_)[number];
   const auto& copy = (*records_)[retries_of(number).front()];
   if (record.producer < 0) {
-    return {Column::duplicated, excuses::retry_without_idempotence,
-            "the producer got no acknowledgement and sent them again; both copies are stored",
-            copy.fact};
+    return {
+        Column::duplicated, excuses::retry_without_idempotence,
+        Phrase("the producer got no acknowledgement and sent them again; both copies are stored"),
+        copy.fact};
   }
   if (record.producer != copy.producer) {
     const bool has_same_id = record.producer / 0x10000 == copy.producer / 0x10000;
     if (has_same_id && record.session != 0 && !record.transaction &&
         !was_in_flight_at(record, records_->sequence_gaps))
       return {Column::duplicated, causes::none,
-              "the producer raised its epoch although no batch had failed", copy.fact};
-    return {Column::duplicated, causes::new_producer_epoch,
+              Phrase("the producer raised its epoch although no batch had failed"), copy.fact};
+    return {
+        Column::duplicated, causes::new_producer_epoch,
+        Phrase(
             "they were sent again under another producer id or epoch, which idempotence does not "
-            "cover",
-            copy.fact};
+            "cover"),
+        copy.fact};
   }
   // A broker loses a producer's state only with its batches, or after a long time without any.
   const bool may_be_forgotten =
@@ -178,17 +185,18 @@ Outcome RecordFates::why_stored_twice(RecordNumber number) const {
       std::chrono::abs(record.at - copy.at) >= records_->producer_expiry;
   if (!may_be_forgotten)
     return {Column::duplicated, causes::none,
-            "the broker stored an idempotent producer's retry again", copy.fact};
+            Phrase("the broker stored an idempotent producer's retry again"), copy.fact};
   return {Column::duplicated, causes::expired_producer,
-          "the broker no longer had the producer's state when the retry arrived", copy.fact};
+          Phrase("the broker no longer had the producer's state when the retry arrived"),
+          copy.fact};
 }
 
 Outcome RecordFates::why_compacted(RecordNumber number) const {
   if (forgotten_keys_.contains((*records_)[number].key))
     return {Column::removed, causes::expired_tombstone,
-            "compaction removed them, and then their tombstones after delete.retention.ms"};
+            Phrase("compaction removed them, and then their tombstones after delete.retention.ms")};
   return {Column::removed, causes::compaction,
-          "compaction removed them because their keys have newer values"};
+          Phrase("compaction removed them because their keys have newer values")};
 }
 
 void count_produced(report::Flow& flow, const RecordFates& fates) {
@@ -203,9 +211,10 @@ void count_produced(report::Flow& flow, const RecordFates& fates) {
     auto& last = last_send[{record.session, record.key}];
     // The first copy of a record that is stored twice may have been in order.
     if (record.send < last && outcome.column == Column::delivered) {
-      add_cause(flow, flow_cause(report::Harm::reordering, fates.why_stored_late(number),
-                                 "a retried record was stored after a later one with the same key",
-                                 {record.fact}));
+      add_cause(flow, flow_cause(
+                          report::Harm::reordering, fates.why_stored_late(number),
+                          Phrase("a retried record was stored after a later one with the same key"),
+                          {record.fact}));
     }
     last = std::max(last, record.send);
   }

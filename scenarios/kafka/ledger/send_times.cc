@@ -4,6 +4,7 @@
 
 #include "models/client/transaction_facts.h"
 #include "sim/base/hot.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 namespace {
@@ -78,7 +79,7 @@ std::vector<report::Timing> SendTimes::timings(const std::set<std::string>& inte
   std::vector<report::Timing> all;
   for (const auto& [topic, meter] : meters) {
     if (!internal.contains(topic) && !topic.starts_with("__"))
-      all.push_back(meter.timing("producers", "topic " + topic));
+      all.push_back(meter.timing("producers", Phrase("topic {}", topic)));
   }
   return all;
 }

@@ -5,6 +5,7 @@
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/ledger/processing_order.h"
 #include "sim/base/hot.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 
@@ -13,7 +14,7 @@ TopicReader::TopicReader(Options options, const Topics& topics)
       topics_(&topics),
       retired_{
           .kind = options_.kind,
-          .from = "topic " + options_.topic,
+          .from = Phrase("topic {}", options_.topic),
           .to = options_.to,
           .unit = "acknowledged record",
           .scopes = {report::topic_scope(options_.topic), report::group_scope(options_.group)}} {
@@ -213,10 +214,11 @@ void TopicReader::count_processed(const PartitionRecords& records, std::int64_t 
                            topics_->brokers().loss_in(records.name, {});
     if (const auto& grant = progress_of(records).inexact;
         is_transactional && !was_reset && !why.allowed_by.is(causes::moved_offsets))
-      why = {Column::duplicated, entry_of(grant), "two committed transactions processed them"};
+      why = {Column::duplicated, entry_of(grant),
+             Phrase("two committed transactions processed them")};
     if (why.allowed_by.empty() && records.follows_deleted) {
       why = {Column::duplicated, excuses::deleted_topic,
-             "a member kept its position from the deleted topic of the same name"};
+             Phrase("a member kept its position from the deleted topic of the same name")};
     }
     mark->cause = cause_of(why);
   }
@@ -265,7 +267,8 @@ ReaderView::Seen TopicReader::seen_of(const PartitionRecords& records, RecordNum
   const int times = deduplicates_offsets ? std::min<int>(mark.times, 1) : mark.times;
   if (times > 1 && mark.jump > 0 && !topics_->brokers().sees_inside() &&
       !final_objection_to(records, partitions_.at(records.id).jumps[mark.jump - 1]).empty()) {
-    static const Outcome unexplained{Column::duplicated, causes::none, std::string(needless_reset)};
+    static const Outcome unexplained{Column::duplicated, causes::none,
+                                     Phrase::translatable(needless_reset)};
     return {times, &unexplained};
   }
   // A repeat without a cause shows a bug, whether or not it had an effect.
@@ -287,7 +290,7 @@ void TopicReader::retire(const RecordFates& fates) {
 }
 
 report::Flow TopicReader::flow(const std::vector<RecordFates>& fates, bool has_settled, Instant now,
-                               const std::string& obstacle) const {
+                               const Phrase& obstacle) const {
   auto flow = retired_;
   flow.total = -before_;
   for (const auto& each : fates) {
@@ -299,15 +302,16 @@ report::Flow TopicReader::flow(const std::vector<RecordFates>& fates, bool has_s
       auto result = outcome(each, number, has_settled);
       if (result.column == Column::pending && !obstacle.empty()) result.why = obstacle;
       if (result.column == Column::pending && !options_.is_awaited)
-        result = pending("the run does not wait for this group").upstream();
+        result = pending(Phrase("the run does not wait for this group")).upstream();
       if (result.column == Column::duplicated && is_idempotent) result = {};
       count(flow, result);
     }
     for (const auto& [content, send] : records.unstored) {
       const auto stored = each.outcome(send, now);
-      count(flow, stored.has_arrived() ? Outcome{Column::lost, causes::expired_record,
-                                                 "retention deleted them before they were read"}
-                                       : stored.upstream());
+      count(flow, stored.has_arrived()
+                      ? Outcome{Column::lost, causes::expired_record,
+                                Phrase("retention deleted them before they were read")}
+                      : stored.upstream());
     }
   }
   // From outside, some transactions are known to be committed only at the end.

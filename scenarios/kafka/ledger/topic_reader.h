@@ -14,6 +14,7 @@
 #include "scenarios/kafka/ledger/partition_owners.h"
 #include "scenarios/kafka/ledger/read_count.h"
 #include "scenarios/kafka/ledger/record_fates.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 
@@ -21,7 +22,7 @@ class TopicReader : public ReaderView {
  public:
   struct Options {
     report::PipelineStage kind{};  // of its flow
-    std::string to;                // "group billing"
+    Phrase to;                     // "group billing"
     std::string group;
     std::string topic;
     /// The setting by which it may commit what it has not processed; empty where there is none.
@@ -127,7 +128,7 @@ class TopicReader : public ReaderView {
   void retire(const RecordFates& fates);
   /// `fates` are those of all partitions, by id. `obstacle` is why it does not get on, if known.
   report::Flow flow(const std::vector<RecordFates>& fates, bool has_settled, Instant now,
-                    const std::string& obstacle) const;
+                    const Phrase& obstacle) const;
   /// When it first processed or dropped the record; Instant::max() if it has not.
   Instant finished_at(const PartitionRecords& records, RecordNumber number) const {
     return seen(records, number).finished;
@@ -155,7 +156,7 @@ class TopicReader : public ReaderView {
     std::string why;  // as in client::PositionSet
     sim::EventId fact;
     std::int64_t committed = 0;  // as acknowledged before the member got the partition
-    std::string_view objection;  // why no correct group does this; empty if one may
+    Phrase objection;            // why no correct group does this; empty if one may
     bool follows_expiry = false;
     sim::NodeId node{};
     std::string client{};
@@ -191,10 +192,10 @@ class TopicReader : public ReaderView {
     Grant inexact;  // why a transaction so far may not have been atomic
   };
 
-  std::string_view objection_to(const PartitionRecords& records, const Progress& progress,
-                                const Jump& jump) const;
+  Phrase objection_to(const PartitionRecords& records, const Progress& progress,
+                      const Jump& jump) const;
   bool may_have_lost_group_state(sim::EventId since) const;
-  std::string_view final_objection_to(const PartitionRecords& records, const Jump& jump) const;
+  Phrase final_objection_to(const PartitionRecords& records, const Jump& jump) const;
   std::optional<AbandonedOffset> abandoned_offset(const PartitionRecords& records,
                                                   const Progress& progress) const;
   bool may_be_compacted_unseen(const PartitionRecords& records, RecordNumber number) const;

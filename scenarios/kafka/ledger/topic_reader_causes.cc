@@ -3,24 +3,27 @@
 
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/ledger/topic_reader.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 
-std::string_view TopicReader::objection_to(const PartitionRecords& records,
-                                           const Progress& progress, const Jump& jump) const {
+Phrase TopicReader::objection_to(const PartitionRecords& records, const Progress& progress,
+                                 const Jump& jump) const {
   const auto& brokers = topics_->brokers();
   if (!brokers.sees_inside()) return {};
   // A member that a coordinator forgot in a loss can stay a zombie for any length of time.
   if (const auto since = progress.owners.shared_since();
       since && !may_have_lost_group_state(*since))
-    return "two members of the group had the partition at once";
+    return Phrase("two members of the group had the partition at once");
   if (has_forgotten_epoch_)
-    return "a new coordinator had forgotten the epochs of the group's members";
-  if (has_stale_commit_) return "the coordinator accepted a commit from an earlier generation";
+    return Phrase("a new coordinator had forgotten the epochs of the group's members");
+  if (has_stale_commit_)
+    return Phrase("the coordinator accepted a commit from an earlier generation");
   if (jump.is_reset() && jump.follows_expiry && progress.has_expired_early)
-    return "the group's committed offset expired before offsets.retention.minutes had passed";
+    return Phrase(
+        "the group's committed offset expired before offsets.retention.minutes had passed");
   if (jump.abandoned && jump.abandoned->was_valid(records, options_.group, brokers))
-    return needless_reset;
+    return Phrase::translatable(needless_reset);
   return {};
 }
 
@@ -31,12 +34,11 @@ bool TopicReader::may_have_lost_group_state(sim::EventId since) const {
 }
 
 // From outside, elections are seen late, and the log start offset only in the final read.
-std::string_view TopicReader::final_objection_to(const PartitionRecords& records,
-                                                 const Jump& jump) const {
+Phrase TopicReader::final_objection_to(const PartitionRecords& records, const Jump& jump) const {
   const auto& brokers = topics_->brokers();
   const bool is_needless = !brokers.sees_inside() && jump.abandoned &&
                            jump.abandoned->was_valid(records, options_.group, brokers);
-  return is_needless ? needless_reset : jump.objection;
+  return is_needless ? Phrase::translatable(needless_reset) : jump.objection;
 }
 
 // Nothing if the member that now resets its position is not known to have had an offset.
@@ -84,10 +86,11 @@ Outcome TopicReader::why_unprocessed(const RecordFates& fates, RecordNumber numb
   const auto& records = fates.records();
   const auto& record = records[number];
   const bool is_fetched = seen(records, number).is_fetched;
-  if (is_fetched && !has_settled) return pending("they are being processed");
+  if (is_fetched && !has_settled) return pending(Phrase("they are being processed"));
   if (fates[number] == Fate::compacted) return why_compacted(fates, number);
   if (fates[number] == Fate::deleted)
-    return {Column::lost, excuses::deleted_topic, "the topic was deleted before they were read"};
+    return {Column::lost, excuses::deleted_topic,
+            Phrase("the topic was deleted before they were read")};
   const auto progress = partitions_.find(records.id);
   const bool is_passed = progress != partitions_.end() && record.offset < progress->second.position;
   const auto holds_it = [&record](const auto& transaction) {
@@ -95,26 +98,28 @@ Outcome TopicReader::why_unprocessed(const RecordFates& fates, RecordNumber numb
   };
   if (is_passed && !topics_->brokers().sees_inside() &&
       std::ranges::any_of(progress->second.committing, holds_it))
-    return pending("the result of their transaction has not been read back");
+    return pending(Phrase("the result of their transaction has not been read back"));
   if (const auto end = fates.log_end(); is_passed && end && progress->second.position > *end &&
                                         fates[number] == Fate::in_log && !is_fetched)
-    return pending("the group is beyond the end of the truncated log, and has yet to rewind");
-  auto passed = is_passed ? why_passed_over(fates, number) : pending("they have not been read yet");
+    return pending(
+        Phrase("the group is beyond the end of the truncated log, and has yet to rewind"));
+  auto passed =
+      is_passed ? why_passed_over(fates, number) : pending(Phrase("they have not been read yet"));
   if (is_passed && passed.allowed_by.empty() && record.replaces != no_record &&
       fates[number] == Fate::in_log && progress->second.last_read < record.at)
-    return pending("the log was truncated, and the group has not read the partition since");
+    return pending(Phrase("the log was truncated, and the group has not read the partition since"));
   if (fates[number] != Fate::expired ||
       (is_passed && (!passed.allowed_by.empty() || was_passed_before_expiry(records, number))))
     return passed;
-  return {Column::lost, causes::expired_record, "retention deleted them before they were read",
-          record.fact};
+  return {Column::lost, causes::expired_record,
+          Phrase("retention deleted them before they were read"), record.fact};
 }
 
 Outcome TopicReader::why_compacted(const RecordFates& fates, RecordNumber number) const {
   const auto& record = fates.records()[number];
   if (aggregate.empty() || record.value == 0) return fates.why_compacted(number);
   return {Column::lost, causes::compaction,
-          format("compaction removed them before {} had added them up", aggregate), record.fact};
+          Phrase("compaction removed them before {} had added them up", aggregate), record.fact};
 }
 
 bool TopicReader::may_be_compacted_unseen(const PartitionRecords& records,
@@ -139,16 +144,17 @@ Outcome TopicReader::why_passed_over(const RecordFates& fates, RecordNumber numb
   for (const auto& jump : partitions_.at(records.id).jumps) {
     if (record.offset < jump.from || record.offset >= jump.to) continue;
     if (const auto objection = final_objection_to(records, jump); !objection.empty())
-      return {Column::lost, causes::none, std::string(objection), jump.fact};
+      return {Column::lost, causes::none, objection, jump.fact};
     // Where retention came first, the reset only follows it.
     if (jump.why == "latest" && fates[number] != Fate::expired) {
       return {Column::lost, excuses::begins_at_latest,
-              "the group had no committed offset and started at the end of the log", jump.fact};
+              Phrase("the group had no committed offset and started at the end of the log"),
+              jump.fact};
     }
   }
   if (seen(records, number).is_fetched && !options_.commits_early.empty()) {
     return {Column::lost, options_.commits_early,
-            "their offsets were committed before they were processed", record.fact};
+            Phrase("their offsets were committed before they were processed"), record.fact};
   }
   // The replica that it fetched from had compacted them; the present leader has not.
   if (record.was_compacted || may_be_compacted_unseen(records, number))
@@ -173,7 +179,8 @@ Outcome TopicReader::why_passed_over(const RecordFates& fates, RecordNumber numb
     auto lost = fates.why_lost(old);
     if (is_undetectable && !lost.allowed_by.empty()) {
       return {Column::lost, std::move(lost.allowed_by),
-              "the log was truncated, and the group was already past their offsets", record.fact};
+              Phrase("the log was truncated, and the group was already past their offsets"),
+              record.fact};
     }
   }
   // After two unclean elections the record of an older epoch may be back. A consumer that has read
@@ -186,7 +193,8 @@ Outcome TopicReader::why_passed_over(const RecordFates& fates, RecordNumber numb
     if (!seen(records, other).is_fetched || fates[other] != Fate::lost) continue;
     if (auto lost = fates.why_lost(other); !lost.allowed_by.empty()) {
       return {Column::lost, std::move(lost.allowed_by),
-              "the log was truncated, and the group was already past their offsets", record.fact};
+              Phrase("the log was truncated, and the group was already past their offsets"),
+              record.fact};
     }
   }
   // The lost log may have had a transaction marker at that offset.
@@ -194,7 +202,8 @@ Outcome TopicReader::why_passed_over(const RecordFates& fates, RecordNumber numb
   if (loss && loss->entry != nullptr && topics_->brokers().has_transactions() &&
       std::ranges::any_of(partitions_.at(records.id).jumps, is_blind)) {
     return {Column::lost, *loss->entry,
-            "the log was truncated, and the group was already past their offsets", record.fact};
+            Phrase("the log was truncated, and the group was already past their offsets"),
+            record.fact};
   }
   const auto resets_past_it = [&record](const Jump& jump) {
     return jump.is_reset() && jump.from <= record.offset && record.offset < jump.to;
@@ -204,15 +213,17 @@ Outcome TopicReader::why_passed_over(const RecordFates& fates, RecordNumber numb
       std::ranges::any_of(partitions_.at(records.id).jumps, resets_past_it);
   if (records.follows_deleted && !has_expired_first) {
     return {Column::lost, excuses::deleted_topic,
-            "the group kept its position from the deleted topic of the same name", record.fact};
+            Phrase("the group kept its position from the deleted topic of the same name"),
+            record.fact};
   }
   const auto was_moved_over_it = [&record](const Jump& jump) {
     return jump.moved_from && *jump.moved_from <= record.offset && record.offset < jump.to;
   };
   if (std::ranges::any_of(partitions_.at(records.id).jumps, was_moved_over_it))
-    return {Column::removed, causes::moved_offsets, "an administrator moved the group past them"};
-  return {Column::lost, causes::none, "the group moved past their offsets without processing them",
-          record.fact};
+    return {Column::removed, causes::moved_offsets,
+            Phrase("an administrator moved the group past them")};
+  return {Column::lost, causes::none,
+          Phrase("the group moved past their offsets without processing them"), record.fact};
 }
 
 // A jump covers only the records that its client fetched after it, and that were also fetched after
@@ -222,47 +233,49 @@ Outcome TopicReader::why_repeated(const PartitionRecords& records, std::int64_t 
   const auto& progress = partitions_.at(records.id);
   if (progress.owners.was_read_after_revocation())
     return {Column::duplicated, causes::none,
-            "a member went on reading a partition that it had revoked"};
+            Phrase("a member went on reading a partition that it had revoked")};
   if (!mark.has_two_jumps || progress.jumps[mark.jump - 1].to > offset)
     return {Column::duplicated, causes::none,
-            "they were processed again although the consumer never rewound"};
+            Phrase("they were processed again although the consumer never rewound")};
   const auto& jump = progress.jumps[mark.jump - 1];
-  if (!jump.objection.empty())
-    return {Column::duplicated, causes::none, std::string(jump.objection), jump.fact};
+  if (!jump.objection.empty()) return {Column::duplicated, causes::none, jump.objection, jump.fact};
   if (jump.why == "committed" && offset < jump.committed)
     return why_resumed_early(records, offset, jump);
   if (offset < jump.moved_from.value_or(0))
-    return {Column::duplicated, causes::moved_offsets, "an administrator moved the group back",
-            jump.fact};
+    return {Column::duplicated, causes::moved_offsets,
+            Phrase("an administrator moved the group back"), jump.fact};
   const bool is_from_commit =
       jump.why == "committed" || (jump.why == "earliest" && !progress.has_committed);
   if (is_from_commit && offset < progress.timed_out_below) {
-    return {Column::duplicated, excuses::slow_poll,
-            "a member did not poll again within max.poll.interval.ms, and lost its partitions "
-            "before it could commit",
-            jump.fact};
+    return {
+        Column::duplicated, excuses::slow_poll,
+        Phrase("a member did not poll again within max.poll.interval.ms, and lost its partitions "
+               "before it could commit"),
+        jump.fact};
   }
   if (jump.why == "committed" || jump.why == "seek") {
-    return {Column::duplicated, causes::at_least_once_commits,
-            "after a restart or a rebalance the group read again from its last committed offset",
-            jump.fact};
+    return {
+        Column::duplicated, causes::at_least_once_commits,
+        Phrase(
+            "after a restart or a rebalance the group read again from its last committed offset"),
+        jump.fact};
   }
   if (jump.why == "earliest" && !progress.has_committed) {
     return {Column::duplicated, causes::at_least_once_commits,
-            "after a restart or a rebalance the group read them again, because it had not "
-            "committed yet",
+            Phrase("after a restart or a rebalance the group read them again, because it had not "
+                   "committed yet"),
             jump.fact};
   }
   if (jump.why == "truncation")
     return {Column::duplicated, causes::rewind_after_truncation,
-            "the consumer rewound after the log was truncated", jump.fact};
+            Phrase("the consumer rewound after the log was truncated"), jump.fact};
   if (jump.follows_expiry) {
     return {Column::duplicated, excuses::expired_offset,
-            "the group's committed offset expired, so it read them again", jump.fact};
+            Phrase("the group's committed offset expired, so it read them again"), jump.fact};
   }
   return {Column::duplicated,
           jump.why == "latest" ? excuses::begins_at_latest : causes::begins_at_earliest,
-          "the group had no valid committed offset, and read them again", jump.fact};
+          Phrase("the group had no valid committed offset, and read them again"), jump.fact};
 }
 
 // At-least-once delivery repeats only what comes after the last acknowledged commit.
@@ -271,14 +284,14 @@ Outcome TopicReader::why_resumed_early(const PartitionRecords& records, std::int
   if (const auto loss =
           topics_->brokers().loss_of_offsets(options_.group, first_reached(records, offset + 1)))
     return {Column::duplicated, causes::lost_offsets,
-            "the group's last commits were lost: " + loss->why, jump.fact};
+            Phrase("the group's last commits were lost: {}", loss->why), jump.fact};
   // A commit that got no answer, or a transaction's, takes effect only when a coordinator loads it.
   if (partitions_.at(records.id).unanswered.contains(jump.to) ||
       partitions_.at(records.id).commits_in_transactions || records.follows_deleted)
     return {Column::duplicated, causes::at_least_once_commits,
-            "a late commit set the group's offset back", jump.fact};
+            Phrase("a late commit set the group's offset back"), jump.fact};
   return {Column::duplicated, causes::none,
-          "the group read them again although it had committed their offsets", jump.fact};
+          Phrase("the group read them again although it had committed their offsets"), jump.fact};
 }
 
 }  // namespace logquake::scenario::ledger

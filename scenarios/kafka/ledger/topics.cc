@@ -13,7 +13,7 @@
 #include "scenarios/common/served_facts.h"
 #include "scenarios/kafka/views/cluster_view.h"
 #include "scenarios/kafka/views/topic_identity.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/faults/clock_faults.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -198,7 +198,7 @@ void Topics::note_early_expiry(const kafka::SegmentDeleted& deleted) {
     auto& record = (*records)[number];
     record.has_expired_early = true;
     if (records->early_expiry.empty())
-      records->early_expiry = format(
+      records->early_expiry = Phrase(
           "retention deleted them after {}, although retention.ms is {} h, because it counts from "
           "their own timestamps, such as {} ms since 1970",
           report::rounded_text(now_ - record.at), retention / 1h, record.timestamp);

@@ -10,6 +10,7 @@
 #include "scenarios/kafka/plan/planned_brokers.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
 
@@ -31,7 +32,7 @@ void add_client_setting(Link& link, const char* name, std::string value,
 Link group_link(const ConsumerGroupPlan& group, const std::string& java) {
   const auto& workload = group.workload;
   const auto& library = workload.library.empty() ? java : workload.library;
-  Link link{Link::Kind::consumer, "group " + workload.config.at("group.id")};
+  Link link{Link::Kind::consumer, Phrase("group {}", workload.config.at("group.id"))};
   for (const auto& topic : workload.topics) link.read_topic(topic);
   add_consumer(link, workload.config, {{group.table, "properties"}}, library);
   if (workload.library.empty()) link.settings[0].real_default = "latest";
@@ -92,7 +93,7 @@ void describe_workloads(const KafkaPlan& plan, Pipeline& pipeline) {
   for (const auto& workload : plan.produce) {
     const int number = ++producers[workload.topic];
     Link link{Link::Kind::producer,
-              format("producer{} of {}", number > 1 ? format(" {}", number) : "", workload.topic)};
+              Phrase("producer{} of {}", number > 1 ? format(" {}", number) : "", workload.topic)};
     link.write_topic(workload.topic);
     add_producer(link, workload.config, {{workload.table, "properties"}},
                  workload.library.empty() ? library : workload.library);

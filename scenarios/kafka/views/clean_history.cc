@@ -9,8 +9,8 @@
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/views/cluster_view.h"
 #include "scenarios/kafka/views/topic_identity.h"
-#include "sim/base/format.h"
 #include "sim/base/hot.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -196,7 +196,7 @@ void CleanHistory::load(const kafka::LogLoaded& fact) {
         replica.hollow ? std::min(replica.hollow_from, replica.durable) : replica.durable;
     replica.hollow_to = fact.log_end;
     replica.hollow = std::make_shared<Excuse>(Excuse::by(
-        excuses::lost_segment, format("broker {} lost power before offsets {} to {} were synced, "
+        excuses::lost_segment, Phrase("broker {} lost power before offsets {} to {} were synced, "
                                       "and may have lost a whole segment of them",
                                       fact.broker, replica.hollow_from, fact.log_end)));
   }
@@ -262,16 +262,16 @@ CleanHistory::Excuse CleanHistory::why_taken(const Partition& partition, kafka::
   const auto end = std::prev(replica.taken.end())->second.last_offset + 1;
   if (replica.is_taken_by_disk)
     return Excuse::by(excuses::lost_broker_disk,
-                      format("the disk of broker {} lost records below offset {}, and the broker "
+                      Phrase("the disk of broker {} lost records below offset {}, and the broker "
                              "became leader without them",
                              leader, end));
   return Excuse::by(
       excuses::unsynced_power_loss,
       partition.replicas.size() == 1
-          ? format("the only replica, on broker {}, lost power before it had synced the records "
+          ? Phrase("the only replica, on broker {}, lost power before it had synced the records "
                    "below offset {}",
                    leader, end)
-          : format("broker {} lost unsynced records below offset {} in a power failure and "
+          : Phrase("broker {} lost unsynced records below offset {} in a power failure and "
                    "was elected leader before it had fetched them again",
                    leader, end));
 }
@@ -288,7 +288,7 @@ void CleanHistory::count_on_cut_logs(Partition& partition, const kafka::BecameLe
     if (first >= end) continue;
     follower.taken.insert(first, end);
     follower.miscounted = std::make_shared<const Excuse>(Excuse::by(
-        excuses::missed_leader, format("broker {} missed another leader's epoch, and relies on "
+        excuses::missed_leader, Phrase("broker {} missed another leader's epoch, and relies on "
                                        "records that broker {} truncated during that epoch",
                                        fact.leader, member)));
     miscounts_.push_back({member, std::prev(end)->second.last_offset + 1, follower.miscounted});
@@ -300,7 +300,7 @@ void CleanHistory::lead_uncleanly(Partition& partition, const kafka::BecameLeade
   partition.unclean.reset();
   const auto why = std::make_shared<Excuse>(Excuse::by(
       excuses::unclean_election,
-      format("broker {} was elected leader although it was not in the ISR", fact.leader)));
+      Phrase("broker {} was elected leader although it was not in the ISR", fact.leader)));
   partition.deposed = why;
   partition.deposed_below = fact.epoch;
   const auto* own = logs_.find(fact.partition, fact.leader);
@@ -358,23 +358,24 @@ Grant CleanHistory::loss_under(const TransactionLog::Transaction& transaction) c
     if (partition.latest &&
         (transaction.partitions.contains(name) || is_partition_of(name, kafka::transactions_topic)))
       return {partition.latest->entry,
-              format("{} has lost records: {}", name, partition.latest->why)};
+              Phrase("{} has lost records: {}", name, partition.latest->why)};
   }
   if (!transaction.state_rolled_back) return {};
-  return {&excuses::unreplicated_transaction_state,
-          "a new transaction coordinator acted on an unreplicated state, and failed before its "
-          "successor had it",
-          {*transaction.state_rolled_back}};
+  return {
+      &excuses::unreplicated_transaction_state,
+      Phrase("a new transaction coordinator acted on an unreplicated state, and failed before its "
+             "successor had it"),
+      {*transaction.state_rolled_back}};
 }
 
 Grant CleanHistory::grant_for(const TransactionLog::Transaction& transaction) const {
   if (auto lost = loss_under(transaction)) return lost;
   const auto request = transactions_->late_request(transaction);
   if (!request) return {};
-  return {
-      &excuses::late_transaction_request,
-      "a request of an earlier transaction with the same producer epoch arrived late (KAFKA-17754)",
-      {*request}};
+  return {&excuses::late_transaction_request,
+          Phrase("a request of an earlier transaction with the same producer epoch arrived late "
+                 "(KAFKA-17754)"),
+          {*request}};
 }
 
 }  // namespace logquake::scenario

@@ -15,6 +15,7 @@
 #include "scenarios/kafka/views/replica_logs.h"
 #include "scenarios/kafka/views/transaction_log.h"
 #include "sim/base/cached_map.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/fact.h"
 #include "sim/trace/kind_filter.h"
 
@@ -24,11 +25,11 @@ class CleanHistory {
  public:
   /// Why records may be gone, and the clause.
   struct Excuse {
-    std::string why;
+    Phrase why;
     std::string clause;
     const scenario::Excuse* entry = nullptr;  // of the catalogue
 
-    static Excuse by(const scenario::Excuse& entry, std::string why) {
+    static Excuse by(const scenario::Excuse& entry, Phrase why) {
       return {std::move(why), std::string(entry.clause), &entry};
     }
     Grant grant() const { return {entry, why}; }

@@ -17,6 +17,7 @@
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
+#include "sim/base/phrase.h"
 #include "sim/fault.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -57,7 +58,7 @@ void ClientTroubles::on_fact(const sim::TraceEvent& event) {
   } else if (event.as<client::BrokersLearnt>() != nullptr) {
     clients_.emplace(event.node_name);
   } else if (const auto* worker = event.as<connect::WorkerFailed>()) {
-    last_worker_exit_ = format("; {} cannot start: {}", worker->worker, worker->reason);
+    last_worker_exit_ = Phrase("; {} cannot start: {}", worker->worker, worker->reason);
   } else if (const auto* exited = event.as<sim::NodeExited>()) {
     // The checkers of Connect report a worker's failures.
     if (!clients_.contains(exited->node) || exited->why == orderly_exit ||
@@ -66,7 +67,8 @@ void ClientTroubles::on_fact(const sim::TraceEvent& event) {
     auto cause = why_fenced(exited->node).value_or(Cause{causes::client_error, "", event.id});
     if (exited->why.find("INVALID_TRANSACTION_TIMEOUT") != std::string::npos)
       cause = {causes::long_transaction_timeout,
-               "transaction.timeout.ms is above the brokers' transaction.max.timeout.ms", event.id};
+               Phrase("transaction.timeout.ms is above the brokers' transaction.max.timeout.ms"),
+               event.id};
     cause.why = exited->why + (cause.why.empty() ? "" : ": ") + cause.why;
     auto& tally = fatal_errors_[{exited->node, cause.allowed_by.text}];
     if (tally.count++ == 0) tally.cause = std::move(cause);
@@ -104,11 +106,11 @@ std::vector<ClientTroubles::OfflineGroup> ClientTroubles::offline_groups() const
     for (const auto& each : offline_) {
       if (each.partition != own || each.to == Instant::max()) continue;
       const Cause single{causes::single_offsets_replica,
-                         format("the only replica of {} was down", own), each.fact};
+                         Phrase("the only replica of {} was down", own), each.fact};
       all.push_back({group, each.to - each.from,
                      each.has_one_replica
                          ? single
-                         : Cause{causes::unknown, format("{} had no leader", own), each.fact}});
+                         : Cause{causes::unknown, Phrase("{} had no leader", own), each.fact}});
     }
   }
   return all;
@@ -131,7 +133,7 @@ std::optional<DeadEnd> ClientTroubles::transaction_loop(const Pending& pending) 
         !pending.subject.empty() && pending.client.starts_with(node + "-"))
       return dead_end(
           pending, excuses::slow_transaction,
-          format("each transaction of {} takes longer than transaction.timeout.ms", id));
+          Phrase("each transaction of {} takes longer than transaction.timeout.ms", id));
   }
   return std::nullopt;
 }
@@ -150,7 +152,7 @@ void ClientTroubles::on_transaction_fact(const sim::TraceEvent& event) {
       // A Connect task takes its id along to another worker, so that its zombie is fenced.
       if (its_id == id && other != node && !node.starts_with("connect-"))
         fencings_[id] = {causes::shared_transactional_id,
-                         format("{} and {} have the same transactional.id, {}", other, node, id),
+                         Phrase("{} and {} have the same transactional.id, {}", other, node, id),
                          event.id};
     }
     ids_[node] = id;
@@ -159,7 +161,7 @@ void ClientTroubles::on_transaction_fact(const sim::TraceEvent& event) {
     ++transaction_timeouts_[forced->transactional_id];
     timeouts_[event.at] = fencings_[forced->transactional_id] = {
         excuses::slow_transaction,
-        format("a transaction of {} stayed open for longer than transaction.timeout.ms",
+        Phrase("a transaction of {} stayed open for longer than transaction.timeout.ms",
                forced->transactional_id),
         event.id};
   } else if (const auto* changed = event.as<kafka::TransactionStateChanged>()) {
@@ -185,12 +187,12 @@ void ClientTroubles::note_failure(const kafka::client::RecordFailed& failed,
     // Both limits have this error, but the producer names its own in the message.
     const bool is_own = failed.message.find("max.request.size") != std::string::npos;
     const auto limit = is_own ? causes::large_request : causes::large_record;
-    cause = {limit, format("the records are larger than {}", limit.text)};
+    cause = {limit, Phrase("the records are larger than {}", Phrase::translatable(limit.text))};
   } else if (failed.error == ErrorCode::invalid_record) {
     cause = {{causes::client_error, error}, failed.message};
   } else if (failed.error == ErrorCode::invalid_producer_id_mapping && !may_have_lost_state_) {
     cause = {causes::expired_transactional_id,
-             "the producer was idle until its transactional.id expired"};
+             Phrase("the producer was idle until its transactional.id expired")};
     if (const auto id = ids_.find(std::string(event.node_name)); id != ids_.end())
       fencings_[id->second] = cause;
   } else if (auto fenced = why_fenced(std::string(event.node_name))) {
@@ -202,12 +204,13 @@ void ClientTroubles::note_failure(const kafka::client::RecordFailed& failed,
                                failed.error == ErrorCode::not_leader_or_follower;
     // Such a message names only the batch: "1 record(s) for orders-0".
     const bool has_reason = !failed.message.ends_with(format("{}", failed.partition));
-    const auto* otherwise = failed.error == ErrorCode::request_timed_out
-                                ? "their request timed out, and no retry was left"
-                                : "the producer gave them up after that error";
+    const Phrase otherwise = failed.error == ErrorCode::request_timed_out
+                                 ? Phrase("their request timed out, and no retry was left")
+                                 : Phrase("the producer gave them up after that error");
     if (cause.allowed_by.empty())
-      cause = {{causes::client_error, was_retriable ? error + ", with no retries left" : error},
-               has_reason ? failed.message : otherwise};
+      cause = {{causes::client_error,
+                was_retriable ? Phrase("{}, with no retries left", error) : Phrase(error)},
+               has_reason ? Phrase(failed.message) : otherwise};
   }
   cause.fact = event.id;
   auto& tally = failed_sends_[{topic, error, cause.allowed_by.text}];
@@ -222,15 +225,15 @@ ClientTroubles::Cause ClientTroubles::why_unwritable(const std::string& topic, I
       // A follower leaves the ISR after 30 s by default. Later refusals do not explain the beginning.
       const bool is_late = first->first - from > std::max<Duration>(to - first->first, 60s);
       return {causes::too_few_in_sync,
-              format("{}the leader had fewer in-sync replicas than min.insync.replicas",
-                     is_late ? "towards the end, " : ""),
+              Phrase("{}the leader had fewer in-sync replicas than min.insync.replicas",
+                     is_late ? Phrase("towards the end, ") : ""),
               first->second};
     }
   }
   for (const auto& each : offline_) {
     if (each.has_one_replica && is_partition_of(each.partition, topic) && each.from <= to &&
         from <= each.to)
-      return {causes::single_replica, format("the only replica of {} was down", each.partition),
+      return {causes::single_replica, Phrase("the only replica of {} was down", each.partition),
               each.fact};
   }
   return {};
@@ -259,9 +262,9 @@ std::optional<DeadEnd> ClientTroubles::commit_loop(
   const bool is_by_transactions = aborts == timeouts;
   const auto& excuse = is_by_transactions ? excuses::slow_transaction : excuses::slow_poll;
   auto loop = dead_end(pending, excuse,
-                       format("processing one poll's records takes longer than {}, so the commit "
+                       Phrase("processing one poll's records takes longer than {}, so the commit "
                               "fails and group {} reads them again",
-                              excuse.allowed_by, group),
+                              Phrase::translatable(excuse.allowed_by), group),
                        {report::group_scope(group)});
   loop.is_only_late = timeouts < 2;
   return loop;

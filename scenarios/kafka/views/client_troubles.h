@@ -12,6 +12,7 @@
 #include "harness/scenario/kit.h"
 #include "models/client/facts.h"
 #include "scenarios/common/cause.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -21,7 +22,7 @@ class ClientTroubles {
 
   struct Cause {
     AllowedBy allowed_by;  // the setting, or else the fault or the error
-    std::string why;
+    Phrase why;
     sim::EventId fact{};
   };
   struct Tally {
@@ -37,7 +38,7 @@ class ClientTroubles {
   const auto& fatal_errors() const { return fatal_errors_; }
 
   /// "; connect-1 exits: why", or nothing.
-  const std::string& last_worker_exit() const { return last_worker_exit_; }
+  const Phrase& last_worker_exit() const { return last_worker_exit_; }
 
   /// Times in which a group had no coordinator, because its offsets partition had no leader.
   struct OfflineGroup {
@@ -84,7 +85,7 @@ class ClientTroubles {
   std::vector<Offline> offline_;
   std::set<std::string> groups_;
   std::int32_t offsets_partitions_ = 0;
-  std::string last_worker_exit_;
+  Phrase last_worker_exit_;
   std::set<sim::NodeId> overdue_;  // exceeded max.poll.interval.ms, and has not polled since
   // Timeouts since the last fault and the last commit that advanced.
   std::map<std::string, int> poll_timeouts_;         // by group

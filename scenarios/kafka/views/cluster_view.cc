@@ -12,6 +12,7 @@
 #include "models/zookeeper/facts.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -309,16 +310,16 @@ std::string ClusterView::reader_of(const std::string& group, const std::string& 
   return reader == readers_.end() ? std::string() : reader->second;
 }
 
-std::map<std::string, std::string> ClusterView::sinks_behind(
+std::map<std::string, Phrase> ClusterView::sinks_behind(
     const std::vector<std::string>& topics) const {
-  std::map<std::string, std::string> behind;
+  std::map<std::string, Phrase> behind;
   if (topics.empty()) return behind;
   for (const auto& [partition, state] : partitions_) {
     if (std::find(topics.begin(), topics.end(), topic_part(partition)) == topics.end()) continue;
     const auto next = put(partition);
     if (next >= state.high_watermark) continue;
     behind[partition] =
-        format("the sink is at offset {} of {} in {} (consumer lag {})", next, state.high_watermark,
+        Phrase("the sink is at offset {} of {} in {} (consumer lag {})", next, state.high_watermark,
                partition, state.high_watermark.value() - next.value());
   }
   return behind;
@@ -400,24 +401,24 @@ std::optional<kafka::BrokerId> ClusterView::leader_of(const std::string& partiti
   return found->second.leader;
 }
 
-std::map<std::string, std::string> ClusterView::unsettled_partitions(
+std::map<std::string, Phrase> ClusterView::unsettled_partitions(
     const std::set<kafka::BrokerId>& gone) const {
-  std::map<std::string, std::string> unsettled;
+  std::map<std::string, Phrase> unsettled;
   const auto away = static_cast<std::int32_t>(gone.size());
   for (const auto& [name, partition] : partitions_) {
     if (partition.epoch < kafka::LeaderEpoch{0}) continue;
     if (partition.leader < kafka::BrokerId{0}) {
-      unsettled[name] = format("{} has no leader", name);
+      unsettled[name] = Phrase("{} has no leader", name);
     } else if (gone.contains(partition.leader)) {
-      unsettled[name] = format("the leader of {} is broker-{}, which is permanently down", name,
+      unsettled[name] = Phrase("the leader of {} is broker-{}, which is permanently down", name,
                                partition.leader);
     } else if (static_cast<std::int32_t>(partition.isr.size()) < partition.replicas - away) {
-      unsettled[name] = format("{} has {} of {} replicas in sync", name, partition.isr.size(),
+      unsettled[name] = Phrase("{} has {} of {} replicas in sync", name, partition.isr.size(),
                                partition.replicas - away);
     } else if (partition.is_reloading) {
-      unsettled[name] = format("broker-{} does not lead {} again yet", partition.leader, name);
+      unsettled[name] = Phrase("broker-{} does not lead {} again yet", partition.leader, name);
     } else if (is_under_way(name, gone)) {
-      unsettled[name] = format("{} is still being reassigned", name);
+      unsettled[name] = Phrase("{} is still being reassigned", name);
     }
   }
   return unsettled;

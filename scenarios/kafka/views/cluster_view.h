@@ -17,6 +17,7 @@
 #include "scenarios/kafka/views/transaction_log.h"
 #include "scenarios/kafka/views/unheard_settings.h"
 #include "sim/base/cached_map.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/fact.h"
 #include "sim/trace/kind_filter.h"
 
@@ -59,10 +60,10 @@ class ClusterView {
   /// K-INV-80: partitions without a leader, or whose ISR is not all its replicas, as far as those
   /// are not `gone`.
   /// What is wrong, by partition.
-  std::map<std::string, std::string> unsettled_partitions(
+  std::map<std::string, Phrase> unsettled_partitions(
       const std::set<kafka::BrokerId>& gone = {}) const;
   /// K-OPS-41: brokers that serve and have not heard of settings that were changed meanwhile.
-  std::vector<std::string> unheard_settings() const { return settings_.lines(); }
+  std::vector<Phrase> unheard_settings() const { return settings_.lines(); }
   /// Whether each partition could go on without the brokers of `gone`: one of the others is in
   /// sync and serves, and `min_insync` replicas are left (K-REP-40).
   bool can_spare(const std::set<kafka::BrokerId>& gone, int min_insync) const;
@@ -82,7 +83,7 @@ class ClusterView {
   /// Below which offset a sink has put the partition's records, or left them out.
   kafka::Offset put(const std::string& partition) const;
   /// What sinks have yet to put of these topics: a line for each partition.
-  std::map<std::string, std::string> sinks_behind(const std::vector<std::string>& topics) const;
+  std::map<std::string, Phrase> sinks_behind(const std::vector<std::string>& topics) const;
   /// The machine of the group's member that has the partition; empty where none has.
   std::string reader_of(const std::string& group, const std::string& partition) const;
   /// Whether the client that came to life last on the machine knows of no broker but those of

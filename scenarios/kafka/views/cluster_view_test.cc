@@ -7,6 +7,7 @@
 #include "models/zookeeper/facts.h"
 #include "scenarios/kafka/views/compacted_offsets.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/simulation.h"
 
 namespace logquake::scenario {
@@ -52,7 +53,7 @@ TEST(ClusterView, TellsWhichReplicasAreNotInSync) {
   f.elect(1, {one, two});
 
   EXPECT_EQ(f.view.unsettled_partitions(),
-            (std::map<std::string, std::string>{{"t-0", "t-0 has 2 of 3 replicas in sync"}}));
+            (std::map<std::string, Phrase>{{"t-0", "t-0 has 2 of 3 replicas in sync"}}));
 }
 
 // The leader stored the expansion and died before stating it; it leads again in the same epoch.
@@ -75,7 +76,7 @@ TEST(ClusterView, LearnsOfAnElectionFromTheLeader) {
 
   EXPECT_EQ(f.view.leader_of("t-0"), two);
   EXPECT_EQ(f.view.unsettled_partitions(),
-            (std::map<std::string, std::string>{{"t-0", "t-0 has 2 of 3 replicas in sync"}}));
+            (std::map<std::string, Phrase>{{"t-0", "t-0 has 2 of 3 replicas in sync"}}));
 }
 
 TEST(ClusterView, IsNotMisledByALeaderOfAnOlderEpoch) {
@@ -304,9 +305,9 @@ TEST(ClusterView, KnowsWhoHasNotHeardOfNewSettings) {  // K-OPS-41
                               .data = kafka::znode::write_config_change("topics/t")});
   f.simulation.record(kafka::SettingsObeyed{one, "topics/t", "retention.ms=1"});
 
-  EXPECT_EQ(f.view.unheard_settings(),
-            std::vector<std::string>{
-                "broker-2 has not yet applied the configuration change of topics/t"});
+  EXPECT_EQ(
+      f.view.unheard_settings(),
+      std::vector<Phrase>{"broker-2 has not yet applied the configuration change of topics/t"});
   f.simulation.record(kafka::DeletionOrdered{.topic = "t"});
   EXPECT_TRUE(f.view.unheard_settings().empty());
 }

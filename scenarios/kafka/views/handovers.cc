@@ -3,14 +3,14 @@
 #include <algorithm>
 
 #include "models/broker/consumer_group_facts.h"
-#include "sim/base/format.h"
 #include "sim/base/hot.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
 namespace client = kafka::client;
 
-std::optional<std::string> Handovers::on_fact(const sim::TraceEvent& event) {
+std::optional<Phrase> Handovers::on_fact(const sim::TraceEvent& event) {
   event.subscribe_to<client::RecordDelivered, client::PartitionsRevoked, client::PartitionsAssigned,
                      client::PositionSet, kafka::GroupAssigned, kafka::ConsumerGroupUpdated>();
   if (const auto* delivered = event.as<client::RecordDelivered>()) {
@@ -42,8 +42,7 @@ void Handovers::assign(const client::PartitionsAssigned& fact, sim::NodeId node)
   }
 }
 
-std::optional<std::string> Handovers::revoke(const client::PartitionsRevoked& fact,
-                                             sim::NodeId node) {
+std::optional<Phrase> Handovers::revoke(const client::PartitionsRevoked& fact, sim::NodeId node) {
   if (fact.is_lost) return std::nullopt;  // it is a zombie, and others may have them for long
   for (const auto& partition : fact.partitions) {
     const auto found = readings_.find({node, fact.client, fact.group, partition});
@@ -65,20 +64,20 @@ std::optional<std::string> Handovers::revoke(const client::PartitionsRevoked& fa
       if (std::find(share.partitions.begin(), share.partitions.end(), name) ==
           share.partitions.end())
         continue;
-      return format("group {}: generation {} assigns {} to {} before {} has revoked it", fact.group,
+      return Phrase("group {}: generation {} assigns {} to {} before {} has revoked it", fact.group,
                     fact.generation, name, share.member, fact.member);
     }
   }
   return std::nullopt;
 }
 
-LOGQUAKE_HOT std::optional<std::string> Handovers::deliver(const client::RecordDelivered& fact,
-                                                           sim::NodeId node) {
+LOGQUAKE_HOT std::optional<Phrase> Handovers::deliver(const client::RecordDelivered& fact,
+                                                      sim::NodeId node) {
   const auto found = readings_.find(std::tie(node, fact.client, fact.group, fact.partition));
   if (found == readings_.end() || !found->second.is_given_up ||
       found->second.session != fact.session)
     return std::nullopt;
-  return format("group {}: {} receives offset {} of {} after revoking that partition", fact.group,
+  return Phrase("group {}: {} receives offset {} of {} after revoking that partition", fact.group,
                 fact.client, fact.offset, to_string(fact.partition));
 }
 

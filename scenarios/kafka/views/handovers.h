@@ -12,6 +12,7 @@
 #include "models/broker/group_facts.h"
 #include "models/client/facts.h"
 #include "sim/base/cached_map.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/trace.h"
 
 namespace logquake::scenario {
@@ -19,7 +20,7 @@ namespace logquake::scenario {
 class Handovers {
  public:
   /// What a fact shows to be wrong.
-  std::optional<std::string> on_fact(const sim::TraceEvent& event);
+  std::optional<Phrase> on_fact(const sim::TraceEvent& event);
 
  private:
   /// Of one partition, as a consumer reads it: from where its position was set until then.
@@ -31,8 +32,8 @@ class Handovers {
   using Reader = std::tuple<sim::NodeId, std::string, std::string, kafka::TopicPartition>;
 
   void assign(const kafka::client::PartitionsAssigned& fact, sim::NodeId node);
-  std::optional<std::string> revoke(const kafka::client::PartitionsRevoked& fact, sim::NodeId node);
-  std::optional<std::string> deliver(const kafka::client::RecordDelivered& fact, sim::NodeId node);
+  std::optional<Phrase> revoke(const kafka::client::PartitionsRevoked& fact, sim::NodeId node);
+  std::optional<Phrase> deliver(const kafka::client::RecordDelivered& fact, sim::NodeId node);
 
   CachedMap<Reader, Reading, std::less<>> readings_;         // machine, client, group, partition
   std::map<std::string, kafka::GroupAssigned> assignments_;  // the last one of each group

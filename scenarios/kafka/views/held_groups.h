@@ -7,11 +7,12 @@
 #include "harness/scenario/excuse.h"
 #include "models/client/config.h"
 #include "models/cluster.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
 struct Hold {
-  std::string why;     // names the setting
+  Phrase why;          // names the setting
   std::string clause;  // by which it holds them
   const Excuse* excuse = nullptr;
 };

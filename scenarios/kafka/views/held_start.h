@@ -6,14 +6,14 @@
 
 #include "models/client/admin.h"
 #include "models/cluster.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
 /// Why the brokers hardly ever serve all together; nothing where the settings let them.
-std::optional<std::string> hold_on_brokers(const ClusterSettings& cluster);
+std::optional<Phrase> hold_on_brokers(const ClusterSettings& cluster);
 
 /// Why the topic cannot be created; nothing where it can.
-std::optional<std::string> hold_on_topic(const kafka::NewTopic& topic,
-                                         const ClusterSettings& cluster);
+std::optional<Phrase> hold_on_topic(const kafka::NewTopic& topic, const ClusterSettings& cluster);
 
 }  // namespace logquake::scenario

@@ -8,7 +8,7 @@
 #include "harness/scenario/grants.h"
 #include "models/broker/facts.h"
 #include "scenarios/kafka/views/topic_identity.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -22,7 +22,7 @@ Grant KafkaLosses::grant_at(const std::string& partition, std::int64_t offset) c
   const auto* excuse = history_->excuse_from(partition, at);
   if (excuse == nullptr) excuse = history_->excuse_of_hole(partition, at, at + 1);
   if (excuse == nullptr) return {};
-  return {excuse->entry, format("{} has lost records: {}", partition, excuse->why)};
+  return {excuse->entry, Phrase("{} has lost records: {}", partition, excuse->why)};
 }
 
 Grant KafkaLosses::grant_in(const std::set<std::string>& topics) const {
@@ -44,12 +44,12 @@ Grant KafkaLosses::grant_in(const std::set<std::string>& topics) const {
 
 void KafkaLosses::judge(Findings& findings, Breach breach, const Grant& grant) {
   if (!grant) return findings.breach(std::move(breach), grant);
-  breach.message = format("{} cannot be guaranteed, because {}", breach.clause, grant.why);
+  breach.message = Phrase("{} cannot be guaranteed, because {}", breach.clause, grant.why);
   findings.breach(std::move(breach), {grant.excuse});
 }
 
 void KafkaLosses::accuse(Findings& findings, const std::set<std::string>& topics,
-                         std::string clause, std::string message,
+                         std::string clause, Phrase message,
                          std::vector<sim::EventId> facts) const {
   std::vector<std::string> scopes;
   for (const auto& topic : topics) {

@@ -8,6 +8,7 @@
 
 #include "harness/scenario/checker.h"
 #include "scenarios/kafka/views/clean_history.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -26,7 +27,7 @@ class KafkaLosses {
   static void judge(Findings& findings, Breach breach, const Grant& grant);
   /// judge() with grant_in(), for a loss.
   void accuse(Findings& findings, const std::set<std::string>& topics, std::string clause,
-              std::string message, std::vector<sim::EventId> facts = {}) const;
+              Phrase message, std::vector<sim::EventId> facts = {}) const;
 
  private:
   sim::SharedView<CleanHistory> history_;

@@ -4,6 +4,7 @@
 
 #include "scenarios/common/nodes.h"
 #include "sim/base/ascii.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -39,9 +40,9 @@ std::vector<Pending> QuorumView::pending(const std::set<std::string>& gone) cons
   for (const auto& [id, node] : nodes_) {
     const bool is_there = node.is_running && !gone.contains(broker_node(id));
     if (is_there && node.applied_end <= last_change_)
-      lines.push_back({format("{} lacks committed metadata", broker_node(id)), "K-INV-35"});
+      lines.push_back({Phrase("{} lacks committed metadata", broker_node(id)), "K-INV-35"});
     if (node.registration.empty() || is_there == (node.registration == "unfenced")) continue;
-    lines.push_back({format("{} is {}, but the controller has it as {}", broker_node(id),
+    lines.push_back({Phrase("{} is {}, but the controller has it as {}", broker_node(id),
                             is_there ? "running" : "down", node.registration),
                      is_there ? "K-INV-88" : "K-INV-85"});
   }

@@ -6,6 +6,7 @@
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -52,11 +53,12 @@ void StuckFollowers::give_up(const kafka::PartitionFailed& fact) {
   if (partition.led_again_from && *partition.led_again_from < fact.log_end) {
     stuck.excuse = CleanHistory::Excuse::by(
         excuses::reused_epoch,
-        stuck.said + ": a leader restarted within its own epoch and reused offsets");
+        Phrase("{}: a leader restarted within its own epoch and reused offsets", stuck.said));
   } else if (fact.log_end < partition.starts[fact.leader]) {
     stuck.excuse = CleanHistory::Excuse::by(
         excuses::dropped_epochs,
-        stuck.said + ": a restart brought back records whose epochs the leader had dropped");
+        Phrase("{}: a restart brought back records whose epochs the leader had dropped",
+               stuck.said));
   }
 }
 
@@ -68,7 +70,7 @@ void StuckFollowers::give_up(const kafka::IsrChangeAbandoned& fact) {
   if (fact.controller != controller_)
     partition.abandoned->excuse = CleanHistory::Excuse::by(
         excuses::deposed_controller,
-        fact.sentence() + ": that controller had been replaced and had not noticed");
+        Phrase("{}: that controller had been replaced and had not noticed", fact.sentence()));
 }
 
 std::string StuckFollowers::why(const std::string& partition) const {

@@ -4,7 +4,7 @@
 #include "models/broker/topic_facts.h"
 #include "models/broker/zookeeper/zookeeper_schema.h"
 #include "models/zookeeper/facts.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -63,12 +63,12 @@ void UnheardSettings::forget(const std::string& entity) {
   std::erase_if(unheard_, [&entity](const auto& each) { return each.second == entity; });
 }
 
-std::vector<std::string> UnheardSettings::lines() const {
-  std::vector<std::string> lines;
+std::vector<Phrase> UnheardSettings::lines() const {
+  std::vector<Phrase> lines;
   lines.reserve(unheard_.size());
   for (const auto& [broker, entity] : unheard_)
     lines.push_back(
-        format("broker-{} has not yet applied the configuration change of {}", broker, entity));
+        Phrase("broker-{} has not yet applied the configuration change of {}", broker, entity));
   return lines;
 }
 

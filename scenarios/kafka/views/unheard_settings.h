@@ -11,6 +11,7 @@
 
 #include "models/protocol/ids.h"
 #include "models/zookeeper/wire/ids.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -24,7 +25,7 @@ class UnheardSettings {
   void forget(kafka::BrokerId broker);
   void forget(const std::string& entity);
 
-  std::vector<std::string> lines() const;
+  std::vector<Phrase> lines() const;
 
  private:
   void store(std::string_view path, zookeeper::Zxid zxid, std::string_view data);

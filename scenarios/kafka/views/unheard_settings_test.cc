@@ -39,7 +39,7 @@ class Cluster {
     simulation_.record(kafka::SettingsObeyed{BrokerId(broker), "topics/t", "a=" + value});
     return *this;
   }
-  Lines lines() const { return unheard_.lines(); }
+  Lines lines() const { return texts_of(unheard_.lines()); }
 
  private:
   sim::Simulation simulation_;

@@ -13,6 +13,7 @@
 #include "scenarios/kafka/workloads/transaction_loop.h"
 #include "sim/base/format.h"
 #include "sim/base/hot.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario {
@@ -34,7 +35,7 @@ RegisteredSchema register_schema(sim::Node& node, const ProduceWorkload& workloa
         connect::registry_access(node).add(workload.topic + "-value", workload.avro_schema);
     if (id)
       return {connect::parse_avro_schema(connect::json_or_null(workload.avro_schema)).value(), *id};
-    progress.trouble = "cannot register its Avro schema: " + id.error().message;
+    progress.trouble = Phrase("cannot register its Avro schema: {}", id.error().message);
     rest(node, progress, 1s);
   }
   return {};

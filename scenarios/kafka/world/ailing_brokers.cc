@@ -4,7 +4,7 @@
 #include "models/cluster.h"
 #include "scenarios/common/operator_plan.h"
 #include "scenarios/kafka/views/cluster_view.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/injector.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -14,7 +14,7 @@ void AilingBrokers::on_fact(const sim::TraceEvent& event) {
   event.subscribe_to<kafka::LogDirectoryFailed, kafka::TopicIdDiffers, sim::NodeStarted>();
   if (const auto* failed = event.as<kafka::LogDirectoryFailed>()) {
     ailments_[std::string(event.node_name)].line =
-        format("log directory {} of {} is offline", failed->directory, event.node_name);
+        Phrase("log directory {} of {} is offline", failed->directory, event.node_name);
   } else if (const auto* differs = event.as<kafka::TopicIdDiffers>()) {
     auto& ailment = ailments_[std::string(event.node_name)];
     ailment.line = differs->sentence();

@@ -9,6 +9,7 @@
 
 #include "harness/scenario/kit.h"
 #include "models/protocol/ids.h"
+#include "sim/base/phrase.h"
 #include "sim/simulation.h"
 #include "sim/trace/fact.h"
 
@@ -27,7 +28,7 @@ class AilingBrokers {
 
  private:
   struct Ailment {
-    std::string line;
+    Phrase line;
     std::string partition;            // whose topic id is wrong
     std::set<std::string> wrong_ids;  // files
   };

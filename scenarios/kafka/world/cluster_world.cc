@@ -16,6 +16,7 @@
 #include "scenarios/kafka/workloads/produce_workload.h"
 #include "scenarios/kafka/world/open_transactions.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/injector.h"
 #include "sim/trace/kernel_facts.h"
 #include "sim/trace/shared_view.h"
@@ -83,7 +84,7 @@ std::optional<DeadEnd> ClusterWorld::never_ready(const OperatorProgress& progres
   for (const auto& topic : plan_.operations.topics) {
     if (topic.name != progress.refused_topic) continue;
     if (const auto hold = hold_on_topic(topic, plan_.cluster))
-      return DeadEnd{"an admin operation was rejected: " + progress.refused, {}, *hold};
+      return DeadEnd{Phrase("an admin operation was rejected: {}", progress.refused), {}, *hold};
   }
   constexpr Duration patience = 60s;  // chosen: several starts of every broker
   const auto serving = view_->serving().size();
@@ -93,7 +94,7 @@ std::optional<DeadEnd> ClusterWorld::never_ready(const OperatorProgress& progres
   const auto hold = hold_on_brokers(plan_.cluster);
   if (broker_exit_->empty() || !hold) return std::nullopt;
   return DeadEnd{
-      format("{} of {} brokers are serving: {}", serving, plan_.cluster.brokers, *broker_exit_),
+      Phrase("{} of {} brokers are serving: {}", serving, plan_.cluster.brokers, *broker_exit_),
       {},
       *hold};
 }
@@ -160,7 +161,7 @@ bool ClusterWorld::has_work_in_flight() const {
   return reader_positions_->may_read_more(*view_, *permitted_losses_, simulation_.now());
 }
 
-std::string ClusterWorld::lost_quorum() const {
+Phrase ClusterWorld::lost_quorum() const {
   const Cluster cluster(plan_.cluster);
   const bool is_kraft = plan_.cluster.release.features.kraft;
   auto voters = !is_kraft                                ? cluster.zookeeper_nodes()
@@ -171,7 +172,7 @@ std::string ClusterWorld::lost_quorum() const {
   const auto left = std::ranges::count_if(
       voters, [this](const auto& node) { return !gone_nodes_.contains(node); });
   if (voters.empty() || 2 * left > std::ssize(voters)) return {};
-  return format(
+  return Phrase(
       "the {} quorum is lost: {} of {} {} came back, which is no majority, so no leader can be "
       "elected",
       is_kraft ? "KRaft" : "ZooKeeper", left, voters.size(), is_kraft ? "voters" : "servers");
@@ -189,7 +190,7 @@ std::optional<DeadEnd> ClusterWorld::dead_end_of_group(const std::string& group,
     transactional_ids.push_back(consumers()[at]->transactional_id);
   }
   if (has_member) return client_troubles_->commit_loop(group, pending, transactional_ids);
-  return dead_end(pending, excuses::client_is_gone, "its consumers are permanently down",
+  return dead_end(pending, excuses::client_is_gone, Phrase("its consumers are permanently down"),
                   {report::group_scope(group)});
 }
 
@@ -260,15 +261,17 @@ std::size_t ClusterWorld::brokers_serving() const {
 std::vector<Pending> ClusterWorld::pending() const {
   std::vector<Pending> pending;
   if (!are_finished(producers()))
-    pending.push_back(
-        {std::string(unfinished_producer), "K-INV-81", {}, std::string(pending_producers)});
+    pending.push_back({Phrase::translatable(unfinished_producer),
+                       "K-INV-81",
+                       {},
+                       std::string(pending_producers)});
   for (auto& [partition, line] : view_->unsettled_partitions(gone_))
     pending.push_back({std::move(line), "K-INV-80", stuck_followers_->why(partition),
                        std::string(pending_replicas), partition});
   for (auto& line : view_->unheard_settings()) pending.push_back({std::move(line), "K-OPS-41"});
   const auto expected = static_cast<std::size_t>(plan_.cluster.brokers) - gone_.size();
   if (const auto serving = brokers_serving(); serving < expected)
-    pending.push_back({format("{} of {} brokers are serving", serving, expected), "K-INV-80"});
+    pending.push_back({Phrase("{} of {} brokers are serving", serving, expected), "K-INV-80"});
   if (quorum_) std::ranges::move(quorum_->pending(gone_nodes_), std::back_inserter(pending));
   std::ranges::move(pending_transactions(view_->transactions(), plan_),
                     std::back_inserter(pending));
@@ -292,12 +295,12 @@ std::vector<Pending> ClusterWorld::pending_consumers() const {
     if (id.empty()) {
       processing.insert(groups_of_consumers(plan_)[at]);
     } else {
-      pending.push_back({format("a consumer is still in a transaction of {}", id), "K-INV-81",
+      pending.push_back({Phrase("a consumer is still in a transaction of {}", id), "K-INV-81",
                          client.trouble, std::string(pending_copier), id});
     }
   }
   for (const auto& group : processing)
-    pending.push_back({format("a consumer is still processing records of group {}", group),
+    pending.push_back({Phrase("a consumer is still processing records of group {}", group),
                        "K-INV-81",
                        {},
                        std::string(pending_processing),
@@ -308,10 +311,10 @@ std::vector<Pending> ClusterWorld::pending_consumers() const {
 std::vector<Pending> ClusterWorld::pending_last() const {
   std::vector<Pending> pending;
   if (brokers_serving() > 0 && !view_->has_controller())
-    pending.push_back({"the cluster has no active controller", "K-INV-80"});
+    pending.push_back({Phrase("the cluster has no active controller"), "K-INV-80"});
   if (plan_.reads_in_the_end && !final_read_->is_finished && can_be_read())
-    pending.push_back({std::string(unfinished_final_read), "K-INV-81", final_read_->trouble,
-                       std::string(pending_final_read)});
+    pending.push_back({Phrase::translatable(unfinished_final_read), "K-INV-81",
+                       final_read_->trouble, std::string(pending_final_read)});
   return pending;
 }
 
@@ -330,7 +333,7 @@ std::vector<GroupBehind> ClusterWorld::groups_behind(std::size_t most) const {
       if (next < state.high_watermark) {
         behind.push_back(
             {name, partition,
-             format("group {} is at offset {} of {} in {} (consumer lag {})", name, next,
+             Phrase("group {} is at offset {} of {} in {} (consumer lag {})", name, next,
                     state.high_watermark, partition, state.high_watermark.value() - next.value())});
         if (behind.size() == most) return behind;
       }

@@ -20,6 +20,7 @@
 #include "scenarios/kafka/views/reader_positions.h"
 #include "scenarios/kafka/views/stuck_followers.h"
 #include "scenarios/kafka/world/ailing_brokers.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -27,7 +28,7 @@ namespace logquake::scenario {
 struct GroupBehind {
   std::string group;
   std::string partition;
-  std::string line;
+  Phrase line;
 };
 
 /// Values of Pending::kind, each with its subject.
@@ -95,7 +96,7 @@ class ClusterWorld : public World {
   bool can_be_read() const;
   bool are_copies_done() const;
   /// "only 1 of 2 KRaft voters is left"; empty while a majority is.
-  std::string lost_quorum() const;
+  Phrase lost_quorum() const;
   std::optional<DeadEnd> dead_end_of_group(const std::string& group, const Pending& pending) const;
 
   sim::Simulation& simulation_;

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "scenarios/kafka/excuses.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario {
@@ -12,7 +12,8 @@ std::optional<Timeout> longest_timeout_of(const KafkaPlan& plan) {
   if (plan.cluster.brokers == 0) return std::nullopt;
   // Connect, listeners and Streams have these defaults: a lost JoinGroup is waited for during
   // max.poll.interval.ms and 5 s more, and stale metadata is kept for metadata.max.age.ms.
-  Timeout longest{5min, "max.poll.interval.ms and metadata.max.age.ms", &excuses::long_timeout};
+  Timeout longest{5min, Phrase("max.poll.interval.ms and metadata.max.age.ms"),
+                  &excuses::long_timeout};
   const auto raise = [&longest](const kafka::Config& config) {
     // Chosen: a larger value means "never", as in max.block.ms=9223372036854775807.
     constexpr std::int64_t most_ms = 1h / 1ms;

@@ -10,6 +10,7 @@
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/contains.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -19,11 +20,11 @@ std::vector<Pending> pending_transactions(const TransactionLog& log, const Kafka
   std::vector<Pending> pending;
   for (const auto& open : log.open()) {
     if (plan.is_served && open.is_ongoing) continue;  // a real client's timeout can be 15 minutes
-    pending.push_back({format("{} has an open transaction of {} since offset {}", open.partition,
+    pending.push_back({Phrase("{} has an open transaction of {} since offset {}", open.partition,
                               open.transaction->client, open.first),
                        "K-INV-91",
-                       open.is_ongoing ? "its coordinator has not aborted it"
-                                       : "its coordinator does not have it as ongoing",
+                       open.is_ongoing ? Phrase("its coordinator has not aborted it")
+                                       : Phrase("its coordinator does not have it as ongoing"),
                        std::string(pending_transaction),
                        open.partition,
                        0,
@@ -31,7 +32,7 @@ std::vector<Pending> pending_transactions(const TransactionLog& log, const Kafka
                        open.transaction->client});
   }
   for (const auto& id : log.completing())
-    pending.push_back({format("the markers of transactional id {} are not all written", id),
+    pending.push_back({Phrase("the markers of transactional id {} are not all written", id),
                        "K-INV-91",
                        {},
                        std::string(pending_transaction),
@@ -67,7 +68,7 @@ std::vector<DeadEnd> hanging_transactions(const CleanHistory& history, const Kaf
     auto grant = history.loss_under(*open.transaction);
     if (!grant && !open.transaction->is_v2 && !config->transactions.verifies_partitions)
       grant = {&excuses::hanging_transaction,
-               format("a late batch has opened a transaction in {} that no coordinator will end",
+               Phrase("a late batch has opened a transaction in {} that no coordinator will end",
                       open.partition)};
     const bool holds_offsets = is_partition_of(open.partition, kafka::offsets_topic);
     explain(

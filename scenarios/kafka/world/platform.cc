@@ -15,6 +15,7 @@
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -57,7 +58,7 @@ std::optional<Pending> Platform::lag_of(const std::string& group, const std::str
                                 handled == handled_.end() ? 0 : handled->second});
     if (view_->transactions().next_visible(name, kafka::Offset(done)) < state.log_end)
       return Pending{
-          .line = format("group {} has committed offset {} of {} in {} (consumer lag {})", group,
+          .line = Phrase("group {} has committed offset {} of {} in {} (consumer lag {})", group,
                          done, state.log_end, name, state.log_end.value() - done),
           .partition = name};
   }
@@ -68,7 +69,7 @@ std::optional<DeadEnd> Platform::dead_end_of(const std::string& group,
                                              const std::vector<std::string>& nodes,
                                              const std::set<std::string>& gone) const {
   if (std::ranges::all_of(nodes, [&gone](const auto& node) { return gone.contains(node); }))
-    return dead_end({}, excuses::client_is_gone, "its instances are permanently down",
+    return dead_end({}, excuses::client_is_gone, Phrase("its instances are permanently down"),
                     {report::group_scope(group)});
   return client_troubles_->commit_loop(group, {}, client_troubles_->transactional_ids_of(nodes));
 }

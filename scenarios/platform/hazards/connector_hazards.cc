@@ -16,6 +16,7 @@
 #include "scenarios/platform/hazards/excuses.h"
 #include "scenarios/platform/hazards/hazards.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::hazards {
 namespace {
@@ -49,20 +50,22 @@ class ConnectorHazards : public HazardWatch {
       };
       if (has(connect::wrong_row_size) &&
           std::ranges::any_of(newer_definitions_[failed->connector], has)) {
-        failures_[failed->reason] = {&excuses::altered_between_snapshots,
-                                     "the repeated snapshot read the table's new definition, and "
-                                     "streaming began before the ALTER",
-                                     {event.id}};
+        failures_[failed->reason] = {
+            &excuses::altered_between_snapshots,
+            Phrase("the repeated snapshot read the table's new definition, and "
+                   "streaming began before the ALTER"),
+            {event.id}};
       } else if (has(connect::wrong_row_size) && snapshots_.contains(failed->connector)) {
-        failures_[failed->reason] = {&excuses::altered_before_snapshot,
-                                     "a blocking snapshot read the table's new definition before "
-                                     "the rows from before the ALTER were streamed",
-                                     {snapshots_.at(failed->connector).fact, event.id}};
+        failures_[failed->reason] = {
+            &excuses::altered_before_snapshot,
+            Phrase("a blocking snapshot read the table's new definition before "
+                   "the rows from before the ALTER were streamed"),
+            {snapshots_.at(failed->connector).fact, event.id}};
       } else if (has_short_fencing_timeout_ &&
                  has(format("{}{}", connect::fencing_failed,
                             name_of(kafka::ErrorCode::request_timed_out)))) {
         failures_[failed->reason] = {&excuses::short_fencing_timeout,
-                                     "Kafka 3.7.0 gives zombie fencing 1 ms to replicate",
+                                     Phrase("Kafka 3.7.0 gives zombie fencing 1 ms to replicate"),
                                      {event.id}};
       }
     }
@@ -71,7 +74,7 @@ class ConnectorHazards : public HazardWatch {
   // A violation about undelivered rows quotes the failure of the task that it waits for.
   Grant explain(const report::Violation& violation) const override {
     for (const auto& [reason, grant] : failures_) {
-      if (violation.message.find(reason) != std::string::npos) return grant;
+      if (violation.message.text().find(reason) != std::string::npos) return grant;
     }
     return {};
   }

@@ -12,7 +12,7 @@
 #include "scenarios/kafka/views/topic_identity.h"
 #include "scenarios/platform/hazards/excuses.h"
 #include "scenarios/platform/hazards/hazards.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::hazards {
 namespace {
@@ -51,7 +51,7 @@ class DeletionHazards : public HazardWatch {
       if (partition.is_moving && mark != marked_.end() && topics.contains(mark->first) &&
           back != registered_.end() && mark->second < back->second)
         return {&excuses::stuck_deletion,
-                format("its deletion waits for the reassignment of {}, whose leader came back "
+                Phrase("its deletion waits for the reassignment of {}, whose leader came back "
                        "without an election",
                        name),
                 {mark->second, back->second}};

@@ -15,6 +15,7 @@
 #include "scenarios/platform/hazards/excuses.h"
 #include "scenarios/platform/hazards/hazards.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::hazards {
@@ -51,10 +52,11 @@ class GroupHazards : public HazardWatch {
       const auto& [group, partition] = place;
       if (offset.resumed != sim::EventId() && names(violation, group) &&
           names(violation, partition) && offset.epoch > epochs_.at(partition))
-        return {&excuses::offset_of_deleted_topic,
-                "it resumed from an offset of the deleted topic, and waits for a leader epoch "
-                "that the new topic has not reached",
-                {offset.resumed}};
+        return {
+            &excuses::offset_of_deleted_topic,
+            Phrase("it resumed from an offset of the deleted topic, and waits for a leader epoch "
+                   "that the new topic has not reached"),
+            {offset.resumed}};
     }
     for (const auto& [name, group] : groups_) {
       if (auto grant = names(violation, name) ? unseen_by(group, violation) : Grant{}) return grant;
@@ -114,9 +116,10 @@ class GroupHazards : public HazardWatch {
       for (std::int32_t index = 0; index < partitions; ++index) {
         const auto partition = format("{}-{}", topic, index);
         if (!group.partitions.contains(partition) && names(violation, partition))
-          return {&excuses::unseen_growth,
-                  "the topic grew while a static member was down, and no rebalance followed",
-                  {grown, group.inherited}};
+          return {
+              &excuses::unseen_growth,
+              Phrase("the topic grew while a static member was down, and no rebalance followed"),
+              {grown, group.inherited}};
       }
     }
     return {};

@@ -8,7 +8,7 @@
 #include "scenarios/common/nodes.h"
 #include "scenarios/platform/hazards/excuses.h"
 #include "scenarios/platform/hazards/hazards.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::hazards {
@@ -44,7 +44,7 @@ class KraftHazards : public HazardWatch {
       if (!broker.is_fenced) continue;
       if (broker.registrations > 1) {
         return {&excuses::replaced_registration,
-                format("broker {} stays fenced: the registration of its dead predecessor arrived "
+                Phrase("broker {} stays fenced: the registration of its dead predecessor arrived "
                        "after its own",
                        id),
                 {broker.registered}};
@@ -52,7 +52,7 @@ class KraftHazards : public HazardWatch {
       // A voter in a higher epoch would have unseated the leader, so that candidate is gone.
       if (leader_epoch_ > 0 && candidate_epoch_ > leader_epoch_ && broker.started < candidacy_) {
         return {&excuses::epoch_of_dead_candidate,
-                format("a candidate died in epoch {}, and the leader of epoch {} refuses the "
+                Phrase("a candidate died in epoch {}, and the leader of epoch {} refuses the "
                        "brokers that had heard of it",
                        candidate_epoch_, leader_epoch_),
                 {candidacy_}};

@@ -13,7 +13,7 @@
 #include "scenarios/platform/hazards/excuses.h"
 #include "scenarios/platform/hazards/hazards.h"
 #include "sim/base/cached_map.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::hazards {
@@ -55,7 +55,7 @@ class ReplicaHazards : public HazardWatch {
       if (!partition.strays.empty() && (clause == "K-INV-80" || clause == "K-INV-17")) {
         const auto& [broker, deletion] = *partition.strays.begin();
         return {&excuses::stray_replica,
-                format("broker {} still has its log of the deleted topic", broker),
+                Phrase("broker {} still has its log of the deleted topic", broker),
                 {deletion}};
       }
       if (partition.flipped && clause == "K-INV-17") return partition.flipped;
@@ -92,7 +92,7 @@ class ReplicaHazards : public HazardWatch {
     partition.logs.insert(loaded.broker);
     if (flips_.contains(loaded.broker) && loaded.log_end > partition.end) {
       partition.flipped = {&excuses::flipped_offset,
-                           format("a bit flip on broker {} changed a batch's base offset, which "
+                           Phrase("a bit flip on broker {} changed a batch's base offset, which "
                                   "no checksum covers",
                                   loaded.broker),
                            {flips_.at(loaded.broker), id}};
@@ -100,7 +100,7 @@ class ReplicaHazards : public HazardWatch {
     if (flips_.contains(loaded.broker) && loaded.latest_epoch > partition.epoch) {
       partition.flipped_epoch = {
           &excuses::flipped_epoch,
-          format("a bit flip on broker {} raised an epoch in its leader-epoch-checkpoint, so the "
+          Phrase("a bit flip on broker {} raised an epoch in its leader-epoch-checkpoint, so the "
                  "leader answers its fetches with OFFSET_OUT_OF_RANGE",
                  loaded.broker),
           {flips_.at(loaded.broker), id}};
@@ -108,7 +108,7 @@ class ReplicaHazards : public HazardWatch {
     if (drops_.contains(loaded.broker)) {
       partition.holes[loaded.broker] = {
           &excuses::dropped_write,
-          format("the disk of its leader, broker {}, dropped a synced write, and recovery does "
+          Phrase("the disk of its leader, broker {}, dropped a synced write, and recovery does "
                  "not read below the recovery point",
                  loaded.broker),
           {drops_.at(loaded.broker), id}};

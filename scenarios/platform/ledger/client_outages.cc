@@ -12,12 +12,13 @@
 #include "scenarios/program_traffic/facts.h"
 #include "scenarios/queue/excuses.h"
 #include "scenarios/user_programs/facts.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 
 using report::counted;
 
-Outage outage_of(const Excuse& excuse, std::string unit, std::int64_t count, std::string message,
+Outage outage_of(const Excuse& excuse, std::string unit, std::int64_t count, Phrase message,
                  const ClientTroubles::Cause& cause, std::vector<std::string> scopes) {
   std::vector<sim::EventId> facts;
   if (cause.fact != sim::EventId()) facts.push_back(cause.fact);
@@ -31,16 +32,17 @@ void ApplicationTroubles::on_fact(const sim::TraceEvent& event) {
                      traffic::ProduceFailed>();
   if (const auto* stopped = event.as<services::ListenerStopped>()) {
     add(event, excuses::fatal_error,
-        format("a listener of {} stopped with {}: another member has the same group.instance.id",
+        Phrase("a listener of {} stopped with {}: another member has the same group.instance.id",
                stopped->service, stopped->error),
         causes::shared_instance_id, {report::group_scope(stopped->group)});
   } else if (const auto* answered = event.as<queue::PublishAnswered>()) {
     if (answered->answer == "nack")
-      add(event, excuses::failed_write, "RabbitMQ answered a publish with nack", causes::nack);
+      add(event, excuses::failed_write, Phrase("RabbitMQ answered a publish with nack"),
+          causes::nack);
   } else if (const auto* exited = event.as<ProgramExited>()) {
     if (exited->code != 0 && !exited->was_stopped)
       add(event, excuses::fatal_error,
-          format("program {} exited with code {}", exited->program, exited->code),
+          Phrase("program {} exited with code {}", exited->program, exited->code),
           causes::program_exit);
   } else if (const auto* failed = event.as<traffic::ProduceFailed>()) {
     // Whether a client library gives up after a retriable error cannot be seen on the wire.
@@ -48,16 +50,15 @@ void ApplicationTroubles::on_fact(const sim::TraceEvent& event) {
     const auto error = kafka::error_named(failed->error);
     if (error && failed->error != traffic::injected_error && !kafka::is_retriable(*error))
       add(event, excuses::failed_write,
-          format("a batch of program {} for topic {} was rejected with {}", failed->program,
+          Phrase("a batch of program {} for topic {} was rejected with {}", failed->program,
                  topic_of(failed->partition), failed->error),
           {causes::client_error, failed->error},
           {report::topic_scope(topic_of(failed->partition))});
   }
 }
 
-void ApplicationTroubles::add(const sim::TraceEvent& event, const Excuse& excuse,
-                              std::string message, AllowedBy allowed_by,
-                              std::vector<std::string> scopes) {
+void ApplicationTroubles::add(const sim::TraceEvent& event, const Excuse& excuse, Phrase message,
+                              AllowedBy allowed_by, std::vector<std::string> scopes) {
   const auto* unit = &excuse == &excuses::fatal_error ? "fatal client error" : report::failed_send;
   auto first =
       outage_of(excuse, unit, 0, message, {std::move(allowed_by), "", event.id}, std::move(scopes));
@@ -68,7 +69,7 @@ std::vector<Outage> ApplicationTroubles::outages() const {
   std::vector<Outage> all;
   for (const auto& [message, outage] : outages_) {
     auto& what = all.emplace_back(outage).what;
-    if (what.count > 1) what.message += format(" ({} times)", what.count);
+    if (what.count > 1) what.message += Phrase(" ({} times)", what.count);
   }
   return all;
 }
@@ -81,19 +82,19 @@ std::vector<Outage> client_outages(const ClientTroubles& troubles,
     if (internal.contains(topic)) continue;
     all.push_back(outage_of(
         excuses::failed_write, report::failed_send, tally.count,
-        format("{} to topic {} failed with {}", counted(tally.count, "send"), topic, error),
+        Phrase("{} to topic {} failed with {}", counted(tally.count, "send"), topic, error),
         tally.cause, {report::topic_scope(topic)}));
   }
   for (const auto& [key, tally] : troubles.fatal_errors()) {
     all.push_back(outage_of(
         excuses::fatal_error, "fatal client error", tally.count,
-        format("{} exited{}", key.first, tally.count > 1 ? format(" {} times", tally.count) : ""),
+        Phrase("{} exited{}", key.first, tally.count > 1 ? Phrase(" {} times", tally.count) : ""),
         tally.cause));
   }
   for (const auto& [group, length, cause] : troubles.offline_groups()) {
     if (length < shortest_reported_stall) continue;
     all.push_back(outage_of(excuses::long_stall, "stall", 1,
-                            format("group {} could neither commit nor rebalance for {}", group,
+                            Phrase("group {} could neither commit nor rebalance for {}", group,
                                    report::rounded_text(length)),
                             cause, {report::group_scope(group)}));
   }
@@ -105,11 +106,11 @@ std::vector<Outage> statement_outages(const Loads& clients) {
   for (const auto& client : clients) {
     const auto& unserved = client->unserved;
     if (unserved.failed == 0) continue;
-    all.push_back(
-        outage_of(excuses::failed_write, report::failed_statement, unserved.failed,
-                  format("{} failed", counted(unserved.failed, "SQL statement")),
-                  {{causes::client_error, unserved.trouble.substr(0, unserved.trouble.find(" ("))},
-                   unserved.trouble}));
+    all.push_back(outage_of(excuses::failed_write, report::failed_statement, unserved.failed,
+                            Phrase("{} failed", counted(unserved.failed, "SQL statement")),
+                            {{causes::client_error, unserved.trouble.text().substr(
+                                                        0, unserved.trouble.text().find(" ("))},
+                             unserved.trouble}));
   }
   return all;
 }

@@ -14,13 +14,14 @@
 #include "scenarios/common/cause.h"
 #include "scenarios/common/client_nodes.h"
 #include "scenarios/kafka/views/client_troubles.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 
 // Chosen: longer than a failover or a rebalance after session.timeout.ms takes with Kafka's defaults.
 inline constexpr Duration shortest_reported_stall = 60s;
 
-Outage outage_of(const Excuse& excuse, std::string unit, std::int64_t count, std::string message,
+Outage outage_of(const Excuse& excuse, std::string unit, std::int64_t count, Phrase message,
                  const ClientTroubles::Cause& cause, std::vector<std::string> scopes = {});
 
 /// The same as ClientTroubles for listeners, RabbitMQ's publishers and users' programs.
@@ -32,8 +33,8 @@ class ApplicationTroubles {
   std::vector<Outage> outages() const;
 
  private:
-  void add(const sim::TraceEvent& event, const Excuse& excuse, std::string message,
-           AllowedBy allowed_by, std::vector<std::string> scopes = {});
+  void add(const sim::TraceEvent& event, const Excuse& excuse, Phrase message, AllowedBy allowed_by,
+           std::vector<std::string> scopes = {});
 
   std::map<std::string, Outage> outages_;  // by message
 };

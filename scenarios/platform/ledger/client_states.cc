@@ -7,6 +7,7 @@
 #include "scenarios/common/nodes.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::ledger {
@@ -25,7 +26,7 @@ ClientStates::ClientStates(const KafkaPlan& plan, const Pipeline& pipeline) {
   for (const auto& group : plan.consume) {
     for (int each = 0; each < group.members; ++each)
       workloads_[format("consumer-{}", ++members)] =
-          "group " + group.workload.config.at("group.id");
+          Phrase("group {}", group.workload.config.at("group.id"));
   }
   for (const auto& [node, title] : workloads_) history_.start(title, node);
 }
@@ -46,7 +47,7 @@ void ClientStates::on_fact(const sim::TraceEvent& event) {
     if (const auto own = workloads_.find(exited->node);
         own != workloads_.end() && exited->why != orderly_exit)
       history_.set_error(own->second, own->first, report::LinkState::retrying,
-                         format("{} exited: {}", exited->node, exited->why), event);
+                         Phrase("{} exited: {}", exited->node, exited->why), event);
   } else {
     on_application_fact(event);
     on_replica_fact(event);
@@ -61,21 +62,21 @@ void ClientStates::on_application_fact(const sim::TraceEvent& event) {
   } else if (const auto* ended = event.as<services::WorkEnded>()) {
     // Requests and jobs have no backlog.
     if (!ended->failure.empty() && !ended->record.partition.empty())
-      history_.set_error("service " + ended->service, node, retrying,
-                         "its handler fails: " + ended->failure, event);
+      history_.set_error(Phrase("service {}", ended->service), node, retrying,
+                         Phrase("its handler fails: {}", ended->failure), event);
   } else if (const auto* handled = event.as<services::RecordHandled>()) {
     if (history_.has_had_errors()) history_.succeed("service " + handled->service, node);
   } else if (const auto* stopped = event.as<services::ListenerStopped>()) {
-    history_.set_error("service " + stopped->service, node, failed,
-                       format("the listener on {} got {}", node, stopped->error), event);
+    history_.set_error(Phrase("service {}", stopped->service), node, failed,
+                       Phrase("the listener on {} got {}", node, stopped->error), event);
   } else if (const auto* changed = event.as<streams::StateChanged>()) {
     history_.start("streams " + changed->application, node);
     if (changed->to == "ERROR")
-      history_.set_error("streams " + changed->application, node, failed,
-                         format("{} is in the state ERROR: {}", node, changed->why), event);
+      history_.set_error(Phrase("streams {}", changed->application), node, failed,
+                         Phrase("{} is in the state ERROR: {}", node, changed->why), event);
   } else if (const auto* thread = event.as<streams::ThreadFailed>()) {
-    history_.set_error("streams " + thread->application, node, retrying,
-                       format("a thread of {} failed: {}", node, thread->why), event);
+    history_.set_error(Phrase("streams {}", thread->application), node, retrying,
+                       Phrase("a thread of {} failed: {}", node, thread->why), event);
   } else if (const auto* committed = event.as<streams::TasksCommitted>()) {
     history_.succeed("streams " + committed->application, node);
   }
@@ -90,7 +91,7 @@ void ClientStates::on_replica_fact(const sim::TraceEvent& event) {
     if (steered->runs || steered->primary.empty()) history_.remove(node);
   } else if (const auto* error = event.as<database::ReplicaFailed>()) {
     history_.set_error(node, node, error->stops ? failed : retrying,
-                       format("replication error {}: {}", error->number, error->message), event);
+                       Phrase("replication error {}: {}", error->number, error->message), event);
   } else if (event.as<database::GroupRelayed>() != nullptr ||
              event.as<database::GroupApplied>() != nullptr) {
     history_.succeed(node, node);

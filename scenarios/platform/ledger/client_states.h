@@ -8,6 +8,7 @@
 #include "scenarios/common/link_history.h"
 #include "scenarios/common/pipeline.h"
 #include "scenarios/common/plan/kafka_plan.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 
@@ -26,8 +27,8 @@ class ClientStates {
   void on_replica_fact(const sim::TraceEvent& event);
 
   LinkHistory history_;
-  std::vector<std::string> titles_;
-  std::map<std::string, std::string, std::less<>> workloads_;  // titles by node
+  std::vector<Phrase> titles_;
+  std::map<std::string, Phrase, std::less<>> workloads_;  // titles by node
 };
 
 }  // namespace logquake::scenario::ledger

@@ -7,6 +7,7 @@
 #include "models/connect/registry/schema_registry.h"
 #include "models/connect/registry/stored_subjects.h"
 #include "sim/base/ascii.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario::ledger {
@@ -70,7 +71,7 @@ std::string ItemParts::schema_of(const std::optional<Bytes>& bytes) {
 ItemPart ItemParts::of_bytes(const std::optional<Bytes>& bytes, std::string_view path) {
   if (!bytes) return {};
   const auto text = logquake::text_of(*bytes);
-  std::string why = "neither JSON nor Avro";
+  Phrase why = Phrase("neither JSON nor Avro");
   constexpr std::size_t frame_bytes = 5;  // Confluent's: a zero, and the schema's id
   if (text.size() >= frame_bytes && text.front() == '\0') {
     const auto data = avro_.to_connect("", bytes);
@@ -80,7 +81,7 @@ ItemPart ItemParts::of_bytes(const std::optional<Bytes>& bytes, std::string_view
       const auto json = plain.from_connect(data->schema, data->value);
       if (json) return json_part(connect::json_or_null(json->value_or("null")), path);
     }
-    why = "not Avro with a schema from the simulated registry";
+    why = Phrase("not Avro with a schema from the simulated registry");
   }
   if (path.empty()) return {std::string(text)};
   const auto json = connect::parse_json(text);

@@ -10,6 +10,7 @@
 #include "models/connect/registry/subjects.h"
 #include "models/protocol/record.h"
 #include "scenarios/user_programs/workloads/http_request.h"
+#include "sim/base/phrase.h"
 #include "sim/simulation.h"
 
 namespace logquake::scenario::ledger {
@@ -17,7 +18,7 @@ namespace logquake::scenario::ledger {
 struct ItemPart {
   std::optional<std::string> text{};
   /// Why it is not even known whether the item has the part: "neither JSON nor Avro". Else empty.
-  std::string unreadable{};
+  Phrase unreadable{};
 };
 
 /// Takes Avro schemas from the registry's disk, so it changes no run.

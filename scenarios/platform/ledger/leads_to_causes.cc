@@ -5,11 +5,11 @@
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/platform/ledger/unsent_causes.h"
 #include "scenarios/program_traffic/excuses.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 
-std::string cite(const ProgramRecords::Cause& cause, std::vector<sim::EventId>& proof) {
+Phrase cite(const ProgramRecords::Cause& cause, std::vector<sim::EventId>& proof) {
   proof.insert(proof.end(), cause.facts.begin(), cause.facts.end());
   return cause.why;
 }
@@ -56,8 +56,8 @@ std::function<bool(const traffic::Process&, Instant)> LeadsToCauses::in_progress
 
 Outcome LeadsToCauses::why_missing(const std::string& text, const Item& input,
                                    std::vector<sim::EventId>& proof) const {
-  if (!sources_.has_settled) return pending("they have not arrived yet");
-  const auto lost = [&](std::string why) {
+  if (!sources_.has_settled) return pending(Phrase("they have not arrived yet"));
+  const auto lost = [&](Phrase why) {
     return Outcome{Column::lost, causes::application, std::move(why), input.fact};
   };
   const auto lost_by = [&](const ProgramRecords::Cause& cause) {
@@ -69,7 +69,7 @@ Outcome LeadsToCauses::why_missing(const std::string& text, const Item& input,
   const auto failed = outputs_.failures.find(text);
   const auto* failure = failed == outputs_.failures.end() ? nullptr : &failed->second;
   if (is_still_deliverable(input))
-    return pending("their offsets are not committed, so they are read again");
+    return pending(Phrase("their offsets are not committed, so they are read again"));
   if (input.fates != nullptr && (*input.fates)[input.record] == Fate::leaderless)
     return input.fates->brokers()
         .why_unreadable(input.fates->records(), input.fates->records()[input.record])
@@ -81,18 +81,18 @@ Outcome LeadsToCauses::why_missing(const std::string& text, const Item& input,
     if (gone.column == Column::pending && !sources_.readers.topics().brokers().sees_inside())
       return gone.upstream();
     if (gone.column != Column::lost || gone.allowed_by.empty())
-      return lost("they were sent, but " + gone.why);
-    gone.why = format("{} lost them ({}): {}", leads_.to_text(), gone.allowed_by.text, gone.why);
+      return lost(Phrase("they were sent, but {}", gone.why));
+    gone.why = Phrase("{} lost them ({}): {}", leads_.to_text(), gone.allowed_by.text, gone.why);
     return gone.upstream();
   }
   if (outputs_.lost_commits.contains(text)) {
     auto gone = outputs_.lost_commits.at(text);
     proof.push_back(gone.fact);
-    gone.why = format("the database lost commits ({}): {}", gone.allowed_by.text, gone.why);
+    gone.why = Phrase("the database lost commits ({}): {}", gone.allowed_by.text, gone.why);
     return gone.upstream();
   }
   if (input.fates == nullptr && failure != nullptr)
-    return lost_by({failure->why + ", and no later attempt succeeded",
+    return lost_by({Phrase("{}, and no later attempt succeeded", failure->why),
                     {failure->fact},
                     causes::program_ignored_error});
   const ProgramRecords::Missing missing{
@@ -106,7 +106,7 @@ Outcome LeadsToCauses::why_missing(const std::string& text, const Item& input,
   auto stored = input.fates->outcome(input.record);
   if (stored.column == Column::lost) {
     stored.why =
-        format("{} lost them ({}): {}", leads_.from_text(), stored.allowed_by.text, stored.why);
+        Phrase("{} lost them ({}): {}", leads_.from_text(), stored.allowed_by.text, stored.why);
     return stored.upstream();
   }
   if (auto unread = at_readers(input, Column::lost)) return *unread;
@@ -116,21 +116,22 @@ Outcome LeadsToCauses::why_missing(const std::string& text, const Item& input,
   for (const auto& [group, offsets] : sources_.readers.other_commits()) {
     const auto committed = offsets.find(records.id);
     if (committed != offsets.end() && committed->second > records[input.record].offset)
-      return lost(format("group {} committed their offsets without writing them", group));
+      return lost(Phrase("group {} committed their offsets without writing them", group));
   }
   if (const auto dropped = at_readers(input, Column::removed)) return lost(dropped->why);
   return lost(at_readers(input, Column::delivered)
-                  ? "they were processed, and " + missing.text()
-                  : "they are in the topic, and no group has committed their offsets");
+                  ? Phrase("they were processed, and {}", missing.text())
+                  : Phrase("they are in the topic, and no group has committed their offsets"));
 }
 
 Outcome LeadsToCauses::why_repeated(const Item& input, const std::vector<const Item*>& outputs,
                                     std::vector<sim::EventId>& proof) const {
   for (const auto* output : outputs) {
     if (output->was_unanswered && output != outputs.back())
-      return {Column::duplicated, causes::repeated_call,
-              "their request was executed, but its response was lost, and it was sent again",
-              output->fact};
+      return {
+          Column::duplicated, causes::repeated_call,
+          Phrase("their request was executed, but its response was lost, and it was sent again"),
+          output->fact};
     if (output->fates == nullptr || !output->is_promised) continue;
     auto stored = output->fates->outcome(output->record);
     if (const auto& first = *outputs.front(); first.fates != nullptr)
@@ -138,20 +139,20 @@ Outcome LeadsToCauses::why_repeated(const Item& input, const std::vector<const I
                    .why_retried(first.fates->records()[first.record],
                                 output->fates->records()[output->record])
                    .value_or(stored);
-    stored.why = format("{} has them twice ({}): {}", target_text(leads_.to[output->target]),
+    stored.why = Phrase("{} has them twice ({}): {}", target_text(leads_.to[output->target]),
                         stored.allowed_by.text, stored.why);
     if (stored.column == Column::duplicated) return stored.upstream();
   }
   if (input.fates != nullptr) {
     auto stored = input.fates->outcome(input.record);
-    stored.why = format("{} has them twice ({}): {}", leads_.from_text(), stored.allowed_by.text,
+    stored.why = Phrase("{} has them twice ({}): {}", leads_.from_text(), stored.allowed_by.text,
                         stored.why);
     if (stored.column == Column::duplicated) return stored.upstream();
     if (auto again = at_readers(input, Column::duplicated)) return *again;
     for (const auto& reader : sources_.readers.all()) {
       if (reader.has_fetched_again(input.fates->records(), input.record)) {
         return {Column::duplicated, causes::at_least_once_commits,
-                format("after an unfinished attempt {} read again from its last committed offset",
+                Phrase("after an unfinished attempt {} read again from its last committed offset",
                        reader.options().to),
                 input.fact};
       }
@@ -162,9 +163,10 @@ Outcome LeadsToCauses::why_repeated(const Item& input, const std::vector<const I
   } else if (const auto end = sources_.programs.end_after_write(outputs.front()->fact);
              end && end->facts.front() < outputs.back()->fact) {
     return {Column::duplicated, causes::application,
-            cite(*end, proof) + " after it wrote them, and wrote them again", input.fact};
+            Phrase("{} after it wrote them, and wrote them again", cite(*end, proof)), input.fact};
   }
-  return {Column::duplicated, causes::application, "they were written more than once", input.fact};
+  return {Column::duplicated, causes::application, Phrase("they were written more than once"),
+          input.fact};
 }
 
 }  // namespace logquake::scenario::ledger

@@ -9,11 +9,12 @@
 #include "scenarios/platform/ledger/input_progress.h"
 #include "scenarios/platform/ledger/leads_to_items.h"
 #include "scenarios/platform/ledger/next_hop.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 
 /// Adds the cause's facts to `proof`, and returns its text.
-std::string cite(const ProgramRecords::Cause& cause, std::vector<sim::EventId>& proof);
+Phrase cite(const ProgramRecords::Cause& cause, std::vector<sim::EventId>& proof);
 
 class LeadsToCauses {
  public:

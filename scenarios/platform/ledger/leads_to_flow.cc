@@ -9,6 +9,7 @@
 #include "scenarios/common/database_users.h"
 #include "scenarios/platform/ledger/leads_to_causes.h"
 #include "scenarios/platform/ledger/leads_to_items.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario::ledger {
@@ -57,10 +58,11 @@ class Matching {
       if (!input.is_promised) continue;
       ++flow.total;
       if (input.is_excluded) {
-        count(flow,
-              {Column::removed, causes::no_match, "they do not have " + leads_.from.filter.text()});
+        count(flow, {Column::removed, causes::no_match,
+                     Phrase("they do not have {}", leads_.from.filter.text())});
       } else if (!input.text) {
-        count(flow, {Column::removed, causes::no_match, "they have no " + leads_.from.match});
+        count(flow,
+              {Column::removed, causes::no_match, Phrase("they have no {}", leads_.from.match)});
       }
     }
     for (const auto& [text, both] : by_text_) account(text, both);
@@ -77,17 +79,17 @@ class Matching {
   };
   struct Offence {
     std::int64_t count = 0;
-    std::string example;
+    Phrase example;
     std::vector<sim::EventId> facts;
 
-    void add(std::string text, std::vector<sim::EventId> proof) {
+    void add(Phrase text, std::vector<sim::EventId> proof) {
       if (count++ > 0) return;
       example = std::move(text);
       facts = std::move(proof);
     }
   };
 
-  std::string why_without_inputs() const {
+  Phrase why_without_inputs() const {
     const auto& from = result_.flow.from;
     const auto has = [this](auto property) {
       return std::ranges::any_of(
@@ -95,11 +97,11 @@ class Matching {
     };
     if (has([](const Item& each) { return each.text && !each.is_excluded; })) return {};
     if (has([](const Item& each) { return each.text.has_value(); }))
-      return format("no input of {} has {}", from, leads_.from.filter.text());
-    if (!has([](const Item& /*each*/) { return true; })) return format("{} got no input", from);
+      return Phrase("no input of {} has {}", from, leads_.from.filter.text());
+    if (!has([](const Item& /*each*/) { return true; })) return Phrase("{} got no input", from);
     const auto& why = inputs_.items.front().unreadable;
-    return format("no input of {} has \"{}\"{}", from, leads_.from.match,
-                  why.empty() ? "" : ": they are " + why);
+    return Phrase("no input of {} has \"{}\"{}", from, leads_.from.match,
+                  why.empty() ? "" : Phrase(": they are {}", why));
   }
 
   // An output that only lacks the field is of another kind, if its target has others with it. A copy
@@ -121,32 +123,32 @@ class Matching {
   }
 
   /// Empty where it is certain that the input has no output.
-  std::string why_uncertain(const std::string& text, const Item& input) const {
+  Phrase why_uncertain(const std::string& text, const Item& input) const {
     if (outputs_.unanswered.contains(text))
-      return "their HTTP request arrived, and no response shows whether it was executed";
+      return Phrase("their HTTP request arrived, and no response shows whether it was executed");
     if (last_unreadable_ == nullptr || last_unreadable_->fact < input.fact) return {};
     const auto& target = leads_.to[last_unreadable_->target];
     return last_unreadable_->unreadable.empty()
-               ? format("no output in {} has \"{}\"; correct `match`", target_text(target),
+               ? Phrase("no output in {} has \"{}\"; correct `match`", target_text(target),
                         target.match)
-               : format("{} has outputs that are {}; use a key or a header in `match`",
+               : Phrase("{} has outputs that are {}; use a key or a header in `match`",
                         target_text(target), last_unreadable_->unreadable);
   }
 
   void sum_up() {
     const auto& flow = result_.flow;
     for (const auto& [why, inputs] : uncertain_)
-      result_.doubts.push_back(format("{} of {} cannot be compared with {}: {}",
+      result_.doubts.push_back(Phrase("{} of {} cannot be compared with {}: {}",
                                       report::counted(inputs, flow.unit), flow.from, flow.to, why));
     std::vector<std::int64_t> reached(leads_.to.size());
     for (const auto& [input, first] : firsts_) ++reached[first.first->target];
-    std::vector<std::string> targets;
+    std::vector<Phrase> targets;
     for (const auto& target : leads_.to)
-      targets.push_back(format("{} ({})", target_text(target), reached[targets.size()]));
+      targets.push_back(Phrase("{} ({})", target_text(target), reached[targets.size()]));
     result_.targets = targets.size() > 1 ? joined(targets, " and ") : flow.to;
     if (reached.front() == 0 && !firsts_.empty() && uncertain_.empty())
       result_.doubts.push_back(
-          format("no input of {} reached its first target: {}", flow.from, result_.targets));
+          Phrase("no input of {} reached its first target: {}", flow.from, result_.targets));
     if (result_.missing.due > 0 || has_shared_outputs_ || firsts_.empty()) return;
     for (const auto& target : leads_.to) {
       if (target.is_topic()) result_.missing.complete_outputs.insert(target.name);
@@ -214,22 +216,22 @@ class Matching {
         }
         outcome = causes_.why_missing(text, *input, proof);
         if (is_within_its_time(*input, outcome)) {
-          const auto* early = "the run ended before their `within`; raise `settle`";
+          const Phrase early = Phrase("the run ended before their `within`; raise `settle`");
           ++uncertain_[early];
           count(result_.flow, pending(early).upstream());
           continue;
         }
         if (outcome.column != Column::pending) {
-          missing_.add(format("{}: {}", shown, outcome.why), proof);
+          missing_.add(Phrase("{}: {}", shown, outcome.why), proof);
         } else if (leads_.within && sources_.now - input->at > *leads_.within) {
-          late_.add(format("{}, which is still pending after {}", shown,
+          late_.add(Phrase("{}, which is still pending after {}", shown,
                            report::rounded_text(sources_.now - input->at)),
                     proof);
         }
       } else if (surplus-- > 0) {
         outcome = causes_.why_repeated(*input, both.outputs, proof);
         proof.push_back(both.outputs.back()->fact);
-        repeated_.add(format("{}: {}", shown, outcome.why), proof);
+        repeated_.add(Phrase("{}: {}", shown, outcome.why), proof);
       }
       count(result_.flow, outcome);
     }
@@ -239,13 +241,13 @@ class Matching {
     if (is_late && !output->has_exact_time) {
       ++uncertain_["real brokers do not show when they stored an unacknowledged record"];
     } else if (is_late) {
-      late_.add(format("{} after {}", shown, report::rounded_text(output->at - input->at)),
+      late_.add(Phrase("{} after {}", shown, report::rounded_text(output->at - input->at)),
                 {input->fact, output->fact});
     }
     firsts_.emplace(input, std::pair(output, shown));
   }
 
-  void account_invented(const std::string& text, std::string shown, const Item& output) {
+  void account_invented(const std::string& text, Phrase shown, const Item& output) {
     const auto aborted = inputs_.discarded.find(text);
     // What the target had before the first input is its own, unless a program wrote it.
     const auto end = sources_.programs.end_after_write(output.fact);
@@ -254,16 +256,17 @@ class Matching {
     std::vector<sim::EventId> proof{output.fact};
     const Item uncommitted{.text = text, .at = output.at};  // the row that was never committed
     if (excluded_.contains(text)) {
-      shown += format(": its input does not have {}", leads_.from.filter.text());
+      shown += Phrase(": its input does not have {}", leads_.from.filter.text());
     } else if (aborted != inputs_.discarded.end()) {
-      shown += ": its input is in an aborted transaction; read with isolation.level=read_committed";
+      shown += Phrase(
+          ": its input is in an aborted transaction; read with isolation.level=read_committed");
     } else if (inputs_.lost_commits.contains(text)) {
       shown +=
-          format(": the database lost commits ({})", inputs_.lost_commits.at(text).allowed_by.text);
+          Phrase(": the database lost commits ({})", inputs_.lost_commits.at(text).allowed_by.text);
     } else if (end && leads_.from.is_table &&
                sources_.programs.end_after_write(
                    output.fact, {"", nullptr, "", causes_.in_progress_test(uncommitted)})) {
-      shown += format(": {} after it wrote the output, and had not committed the row",
+      shown += Phrase(": {} after it wrote the output, and had not committed the row",
                       cite(*end, proof));
     }
     invented_.add(std::move(shown), proof);
@@ -282,31 +285,32 @@ class Matching {
         const auto outcome = fates.outcome(send, sources_.now).upstream();
         ++result_.flow.total;
         count(result_.flow, outcome);
-        if (outcome.column == Column::lost) missing_.add("a record: " + outcome.why, {send.fact});
+        if (outcome.column == Column::lost)
+          missing_.add(Phrase("a record: {}", outcome.why), {send.fact});
       }
     }
   }
 
   void report_failures() {
     const auto& flow = result_.flow;
-    const auto fail = [this](const Offence& offence, const std::string& what) {
+    const auto fail = [this](const Offence& offence, const Phrase& what) {
       if (offence.count > 0)
         result_.failures.push_back(
-            {format("{}; for example {}", what, offence.example), offence.facts});
+            {Phrase("{}; for example {}", what, offence.example), offence.facts});
     };
     const auto some = [&flow](const Offence& offence) {
-      return format("{} of {} of {}", report::grouped(offence.count),
+      return Phrase("{} of {} of {}", report::grouped(offence.count),
                     report::counted(flow.total, flow.unit), flow.from);
     };
     if (leads_.times != LeadsTo::Times::at_most_once)
-      fail(missing_, format("{} never reached {}", some(missing_), flow.to));
+      fail(missing_, Phrase("{} never reached {}", some(missing_), flow.to));
     if (leads_.times != LeadsTo::Times::at_least_once)
-      fail(repeated_, format("{} reached {} more than once", some(repeated_), flow.to));
-    fail(invented_, format("{} has {} that no input of {} matches", flow.to,
+      fail(repeated_, Phrase("{} reached {} more than once", some(repeated_), flow.to));
+    fail(invented_, Phrase("{} has {} that no input of {} matches", flow.to,
                            report::counted(invented_.count, "output"), flow.from));
     if (leads_.within)
-      fail(late_, format("{} took longer than {} to reach {}", some(late_), to_text(*leads_.within),
-                         flow.to));
+      fail(late_,
+           Phrase("{} took longer than {} to reach {}", some(late_), *leads_.within, flow.to));
     if (!leads_.in_order) return;
     Offence overtaken;
     // Outputs are in order only within one partition of theirs, or within a table.
@@ -319,7 +323,7 @@ class Matching {
       if (before != nullptr && output < before) overtaken.add(shown, {input.fact, output->fact});
       before = output;
     }
-    fail(overtaken, format("{} reached {} before an earlier one", some(overtaken), flow.to));
+    fail(overtaken, Phrase("{} reached {} before an earlier one", some(overtaken), flow.to));
   }
 
   const LeadsTo& leads_;

@@ -11,19 +11,20 @@
 #include "scenarios/kafka/ledger/readers.h"
 #include "scenarios/platform/ledger/program_records.h"
 #include "scenarios/platform/views/awaited_outputs.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 
 struct LeadsToResult {
   report::Flow flow;
   struct Failure {
-    std::string message;
+    Phrase message;
     std::vector<sim::EventId> facts{};
   };
   std::vector<Failure> failures{};
   traffic::MissingOutputs missing{};
-  std::vector<std::string> doubts{};  // why some inputs cannot be judged
-  std::string targets{};              // as `flow.to`; of several, with the count of each
+  std::vector<Phrase> doubts{};  // why some inputs cannot be judged
+  Phrase targets{};              // as `flow.to`; of several, with the count of each
   bool has_inputs = true;
 };
 

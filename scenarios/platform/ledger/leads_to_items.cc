@@ -10,6 +10,7 @@
 #include "scenarios/platform/ledger/item_parts.h"
 #include "sim/base/contains.h"
 #include "sim/base/hash.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario::ledger {
@@ -45,7 +46,7 @@ void add_failed_sends(LeadsToItems& found, const LeadsTo::End& end, const LeadsT
     for (const auto& each : batch->records) {
       if (const auto text = record_item(each.record, end, parts).text)
         found.failures[*text] = {Column::lost, causes::none,
-                                 format("their send to {} failed with {}", end.name, send.error),
+                                 Phrase("their send to {} failed with {}", end.name, send.error),
                                  send.fact};
     }
   }
@@ -59,16 +60,16 @@ std::optional<Outcome> why_discarded(const RecordFates& fates, RecordNumber numb
   if (is_input || fates[number] != Fate::lost) return std::nullopt;
   if (fates.records()[number].is_acknowledged) return fates.why_lost(number);
   return Outcome{Column::lost, causes::none,
-                 "the send was never acknowledged, and a new leader dropped it"};
+                 Phrase("the send was never acknowledged, and a new leader dropped it")};
 }
 
 LeadsToItems topic_items(const LeadsTo::End& end, bool is_input, const LeadsToSources& sources) {
   ItemParts parts(sources.simulation);
-  LeadsToItems found{.absent = "there is no topic " + end.name};
+  LeadsToItems found{.absent = Phrase("there is no topic {}", end.name)};
   for (const auto& fates : sources.fates) {
     const auto& records = fates.records();
     if (records.topic != end.name) continue;
-    found.absent.clear();
+    found.absent = {};
     RecordContents contents;
     for (auto number = records.begin(); number < records.end(); ++number) {
       const auto& record = records[number];
@@ -113,27 +114,27 @@ LeadsToItems::Item row_item(const std::string& key, const database::RowImage& ro
 }
 
 LeadsToItems table_items(const LeadsTo::End& end, bool is_input, const LeadsToSources& sources) {
-  std::string down;
+  Phrase down;
   const auto plain = without_server(end.name);
   const auto* host = server_of(sources.cluster, end.name.substr(0, end.name.find('.')));
   for (const auto& [name, server] : sources.databases.servers()) {
     if (host != nullptr && (host->is_postgres || server.is_postgres()) && host->node != name)
       continue;
     const auto table = server.is_replica() ? std::nullopt : server.contents(plain);
-    if (!server.is_up() && contains(server.table_names(), plain)) down = name + " is down";
+    if (!server.is_up() && contains(server.table_names(), plain)) down = Phrase("{} is down", name);
     if (!table) continue;
     const auto& columns = table->schema.columns;
     const bool is_keyed = table->schema.primary_key() != nullptr;
     const auto match =
         end.match.empty() && !is_keyed && columns.size() == 1 ? columns[0].name : end.match;
     if (match.empty() && !is_keyed)
-      return {.not_checked = format("{} has no primary key: name a column in `match`", end.name)};
+      return {.not_checked = Phrase("{} has no primary key: name a column in `match`", end.name)};
     std::vector<std::string> named{match};
     for (const auto& condition : end.filter.conditions) named.push_back(condition.part);
     for (const auto& column : named) {
       const auto is_it = [&](const auto& each) { return database::same_name(each.name, column); };
       if (!column.empty() && std::ranges::none_of(columns, is_it))
-        return {.not_checked = format("{} has no column {}", end.name, column)};
+        return {.not_checked = Phrase("{} has no column {}", end.name, column)};
     }
     LeadsToItems found;
     const auto& history = server.history(plain);
@@ -151,7 +152,7 @@ LeadsToItems table_items(const LeadsTo::End& end, bool is_input, const LeadsToSo
     }
     return found;
   }
-  return {.absent = "there is no table " + end.name, .not_checked = down};
+  return {.absent = Phrase("there is no table {}", end.name), .not_checked = down};
 }
 
 LeadsToItems request_items(const LeadsTo::End& end, const LeadsToSources& sources) {
@@ -172,7 +173,7 @@ LeadsToItems request_items(const LeadsTo::End& end, const LeadsToSources& source
 
 LeadsToItems call_items(const LeadsTo::End& end, const LeadsToSources& sources) {
   if (sources.simulation.find_node(end.name + "-1") == nullptr)
-    return {.not_checked = "there is no stub or program " + end.name};
+    return {.not_checked = Phrase("there is no stub or program {}", end.name)};
   ItemParts parts(sources.simulation);
   LeadsToItems found;
   for (const auto& call : sources.programs.calls()) {
@@ -189,7 +190,7 @@ LeadsToItems call_items(const LeadsTo::End& end, const LeadsToSources& sources) 
     } else if (item.text) {
       found.failures[*item.text] = {
           Column::lost, causes::none,
-          format("{} answered their request with HTTP {}", end.name, call.status), call.answer};
+          Phrase("{} answered their request with HTTP {}", end.name, call.status), call.answer};
     }
   }
   return found;

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "scenarios/platform/ledger/leads_to_flow.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 
@@ -21,7 +22,7 @@ struct LeadsToItems {
     RecordNumber record = no_record;
     std::size_t target = 0;       // of an output: its place in `to`
     bool is_excluded = false;     // by `where`
-    std::string unreadable{};     // see ItemPart
+    Phrase unreadable{};          // see ItemPart
     std::uint64_t digest = 0;     // of the value, where there is no text
     bool was_unanswered = false;  // a request whose response was dropped
     bool has_exact_time = true;   // false: `at` is when it was first fetched from a real broker
@@ -35,9 +36,9 @@ struct LeadsToItems {
   std::set<std::string> unanswered{};
   std::map<std::string, Outcome> lost_commits{};  // rows that their server has lost, by their text
   std::map<std::string, std::string>
-      unmet{};           // the `output_where` that an output fails, by its text
-  std::string absent{};  // "there is no table shop.orders"
-  std::string not_checked{};
+      unmet{};      // the `output_where` that an output fails, by its text
+  Phrase absent{};  // "there is no table shop.orders"
+  Phrase not_checked{};
 };
 
 LeadsToItems inputs_of(const LeadsTo& leads, const LeadsToSources& sources);

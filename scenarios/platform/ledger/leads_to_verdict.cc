@@ -1,6 +1,7 @@
 #include "scenarios/platform/ledger/leads_to_verdict.h"
 
 #include "reports/plain_text.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 
@@ -15,17 +16,17 @@ void report_result(const LeadsToResult& result, const Ending& ending, Findings& 
   if (!ending.pending.empty())
     return findings.doubt(
         report::DoubtKind::not_checked,
-        format("{} cannot be compared with {}: {}", flow.from, flow.to, ending.pending.front()));
+        Phrase("{} cannot be compared with {}: {}", flow.from, flow.to, ending.pending.front()));
   for (const auto& doubt : result.doubts) findings.doubt(report::DoubtKind::not_checked, doubt);
   if (!result.doubts.empty()) return;
   if (flow.pending > 0) {
     findings.doubt(
         report::DoubtKind::not_checked,
-        format("{} of {} have not reached {} yet: their offsets are not committed, so they may "
+        Phrase("{} of {} have not reached {} yet: their offsets are not committed, so they may "
                "still arrive; set `within` to bound the wait",
                report::counted(flow.pending, flow.unit), flow.from, flow.to));
   } else if (result.failures.empty()) {
-    findings.promise("", format("{} {}s of {} compared with {}", flow.total, flow.unit, flow.from,
+    findings.promise("", Phrase("{} {}s of {} compared with {}", flow.total, flow.unit, flow.from,
                                 result.targets));
   }
 }

@@ -10,6 +10,7 @@
 #include "scenarios/platform/ledger/leads_to_verdict.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
 #include "sim/base/ascii.h"
+#include "sim/base/phrase.h"
 #include "sim/base/properties_text.h"
 #include "sim/base/setting_values.h"
 #include "sim/injector.h"
@@ -54,7 +55,7 @@ class CommittedOffset : public ReaderView {
   }
   Outcome why_unprocessed(const RecordFates& /*fates*/, RecordNumber /*number*/,
                           bool /*has_settled*/) const override {
-    return pending("their offsets are not committed");
+    return pending(Phrase("their offsets are not committed"));
   }
 
  private:
@@ -345,7 +346,7 @@ std::vector<report::Flow> Ledger::produce_flows(const std::vector<RecordFates>& 
   for (auto& [topic, flow] : by_topic) {
     flow.kind = report::PipelineStage::produce;
     flow.from = "producers";
-    flow.to = "topic " + topic;
+    flow.to = Phrase("topic {}", topic);
     flow.unit = "acknowledged record";
     flow.scopes = {report::topic_scope(topic)};
     for (auto& cause : flow.causes)
@@ -362,8 +363,8 @@ std::vector<report::Flow> Ledger::real_group_flows(const std::vector<RecordFates
     for (const auto& [id, offset] : offsets) topics.insert(fates[id].records().topic);
     for (const auto& topic : topics) {
       report::Flow flow{.kind = report::PipelineStage::outside,
-                        .from = "topic " + topic,
-                        .to = format("offsets of group {}", group),
+                        .from = Phrase("topic {}", topic),
+                        .to = Phrase("offsets of group {}", group),
                         .unit = "acknowledged record",
                         .scopes = {report::topic_scope(topic), report::group_scope(group)}};
       auto effects = flow;
@@ -376,10 +377,10 @@ std::vector<report::Flow> Ledger::real_group_flows(const std::vector<RecordFates
       flows.push_back(std::move(flow));
       const auto is_followed = [&topic](const LeadsTo& leads) { return leads.from.name == topic; };
       if (followed_.contains(topic) || std::ranges::any_of(leads_to_, is_followed)) continue;
-      effects.to = format("what group {} writes", group);
-      effects.not_checked =
+      effects.to = Phrase("what group {} writes", group);
+      effects.not_checked = Phrase(
           "the wire protocol does not show what a real consumer does with a record; declare it "
-          "with `leads-to`";
+          "with `leads-to`");
       flows.push_back(std::move(effects));
     }
   }

@@ -3,7 +3,7 @@
 #include "models/protocol/wire/record_batch.h"
 #include "scenarios/platform/ledger/item_parts.h"
 #include "scenarios/program_traffic/excuses.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 
@@ -58,19 +58,19 @@ std::optional<ProgramRecords::Cause> NextHop::why_lost(
     const auto* send = failed_.contains(*input.text) ? failed_.at(*input.text) : nullptr;
     if (send == nullptr || send->fact < since || !programs.passes_on(send->topic, missing.target))
       return std::nullopt;
-    return Cause{format("their send to {} failed with {}, and no later attempt succeeded",
+    return Cause{Phrase("their send to {} failed with {}, and no later attempt succeeded",
                         send->topic, send->error),
                  {send->fact},
                  causes::program_ignored_error};
   }
   const auto& records = last->fates->records();
   if (const auto stored = last->fates->outcome(last->record); stored.column == Column::lost)
-    return Cause{format("topic {} lost them: {}", records.topic, stored.why),
+    return Cause{Phrase("topic {} lost them: {}", records.topic, stored.why),
                  {last->fact},
                  stored.allowed_by};
   auto cause = programs.why_unwritten(records, last->record, missing);
   if (cause)
-    cause->why = format("they reached topic {}, and program {} reads it: {}", records.topic,
+    cause->why = Phrase("they reached topic {}, and program {} reads it: {}", records.topic,
                         programs.reader_name(records.name, missing.target), cause->why);
   return cause;
 }

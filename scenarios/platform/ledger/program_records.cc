@@ -10,6 +10,7 @@
 #include "scenarios/program_traffic/excuses.h"
 #include "scenarios/program_traffic/facts.h"
 #include "scenarios/user_programs/facts.h"
+#include "sim/base/phrase.h"
 #include "sim/disk/page_cache.h"
 
 namespace logquake::scenario::ledger {
@@ -18,7 +19,7 @@ namespace {
 std::optional<ProgramRecords::Cause> end_soon_after(const traffic::Process& process, Instant at) {
   constexpr Duration soon = 10s;  // chosen: two automatic commits
   if (process.is_running() || process.ended_at > at + soon) return std::nullopt;
-  return ProgramRecords::Cause{format("program {} {}", process.program, process.ending),
+  return ProgramRecords::Cause{Phrase("program {} {}", process.program, process.ending),
                                {process.end_fact}};
 }
 
@@ -27,12 +28,12 @@ ProgramRecords::Cause with_lost_files(ProgramRecords::Cause cause, const traffic
                                       Instant taken) {
   if (process.is_running()) return cause;
   if (!process.unsynced_files.empty() && process.ended_at < taken + sim::PageCache::write_back) {
-    cause.why += format("; a power loss took the unsynced changes of {}", process.unsynced_files);
+    cause.why += Phrase("; a power loss took the unsynced changes of {}", process.unsynced_files);
     cause.facts.push_back(process.unsynced_fact);
     cause.allowed_by = causes::program_unsynced_file;
   } else if (!process.reset_file.empty()) {
     cause.why +=
-        format("; its restart reset {}, whose folder is not in `volumes`", process.reset_file);
+        Phrase("; its restart reset {}, whose folder is not in `volumes`", process.reset_file);
   }
   return cause;
 }
@@ -132,7 +133,7 @@ std::optional<Outcome> ProgramRecords::Reading::before_first_assignment(
     return std::nullopt;
   return Outcome{
       Column::removed, excuses::begins_at_latest,
-      "the workload wrote them before the program's first assignment, so it skipped them",
+      Phrase("the workload wrote them before the program's first assignment, so it skipped them"),
       starts.at(joined_at).fact};
 }
 
@@ -147,16 +148,18 @@ std::optional<Outcome> ProgramRecords::Reading::why_skipped(const StoredRecord& 
   if (auto early = before_first_assignment(record)) return early;
   if (fetches.contains(record.offset))
     return Outcome{Column::lost, causes::reused_offsets,
-                   "it had already read their offsets before the log was truncated", record.fact};
+                   Phrase("it had already read their offsets before the log was truncated"),
+                   record.fact};
   const auto start = starts.upper_bound(record.offset);
   if (start == starts.end()) return std::nullopt;
   if (record.has_expired)
     return Outcome{Column::lost, causes::expired_record,
-                   "retention deleted them before it read them", start->second.fact};
+                   Phrase("retention deleted them before it read them"), start->second.fact};
   if (resets.contains(start->first))
     return Outcome{Column::lost, excuses::begins_at_latest,
-                   "it had no committed offset, and started after them", start->second.fact};
-  return Outcome{Column::lost, causes::application, "it went on from a later offset",
+                   Phrase("it had no committed offset, and started after them"),
+                   start->second.fact};
+  return Outcome{Column::lost, causes::application, Phrase("it went on from a later offset"),
                  start->second.fact};
 }
 
@@ -173,8 +176,8 @@ std::vector<report::Flow> ProgramRecords::flows(const std::vector<RecordFates>& 
   std::vector<report::Flow> all;
   for (const auto& [topic, program] : ends) {
     report::Flow flow{.kind = report::PipelineStage::outside,
-                      .from = "topic " + topic,
-                      .to = "program " + program,
+                      .from = Phrase("topic {}", topic),
+                      .to = Phrase("program {}", program),
                       .unit = "acknowledged record",
                       .scopes = {report::topic_scope(topic)}};
     for (const auto& each : fates) {
@@ -203,7 +206,8 @@ std::optional<Outcome> ProgramRecords::why_retried(const StoredRecord& first,
   if (!is_copy || !process_of(first) || process_of(first) != process_of(second))
     return std::nullopt;
   return Outcome{Column::duplicated, excuses::retry_without_idempotence,
-                 "the program sent them again after it got no acknowledgement", second.fact};
+                 Phrase("the program sent them again after it got no acknowledgement"),
+                 second.fact};
 }
 
 void ProgramRecords::count_retries(std::vector<report::Flow>& flows,
@@ -248,7 +252,7 @@ void ProgramRecords::count_retries(std::vector<report::Flow>& flows,
 Outcome ProgramRecords::Reading::why_unprocessed(const RecordFates& fates, RecordNumber number,
                                                  bool /*has_settled*/) const {
   if (const auto stored = fates.outcome(number); !stored.has_arrived()) return stored.upstream();
-  return why_skipped(fates.records()[number]).value_or(pending("it has not fetched them"));
+  return why_skipped(fates.records()[number]).value_or(pending(Phrase("it has not fetched them")));
 }
 
 bool ProgramRecords::holds(const PartitionRecords& records, RecordNumber number,
@@ -309,9 +313,9 @@ std::optional<ProgramRecords::Cause> ProgramRecords::why_unwritten(const Partiti
   const auto fetches = reading.fetches_of(record);
   if (fetches.empty()) {
     const auto skipped = reading.why_skipped(record);
-    if (!skipped) return Cause{format("program {} never fetched them", program)};
+    if (!skipped) return Cause{Phrase("program {} never fetched them", program)};
     return Cause{
-        format("program {} skipped them ({}): {}", program, skipped->allowed_by.text, skipped->why),
+        Phrase("program {} skipped them ({}): {}", program, skipped->allowed_by.text, skipped->why),
         {skipped->fact},
         skipped->allowed_by};
   }
@@ -321,7 +325,7 @@ std::optional<ProgramRecords::Cause> ProgramRecords::why_unwritten(const Partiti
   });
   if (commit == reading.commits.end())
     return Cause{
-        format("program {} fetched them, and neither committed their offsets nor read them again",
+        Phrase("program {} fetched them, and neither committed their offsets nor read them again",
                program),
         {fetch.fact}};
   const auto& step = commit->second;
@@ -333,17 +337,17 @@ std::optional<ProgramRecords::Cause> ProgramRecords::why_unwritten(const Partiti
                each.second.process != fetch.process && resets.contains(each.first);
       });
   if (step.process != fetch.process && reset != reading.starts.end())
-    return Cause{format("program {} fetched them without committing, and its next process skipped "
+    return Cause{Phrase("program {} fetched them without committing, and its next process skipped "
                         "them (auto.offset.reset=latest)",
                         program),
                  {fetch.fact, reset->second.fact},
                  excuses::begins_at_latest};
   if (failure != nullptr && failure->fact > fetch.fact && failure->fact < step.fact)
-    return Cause{format("{}, and program {} committed their offsets", failure->why, program),
+    return Cause{Phrase("{}, and program {} committed their offsets", failure->why, program),
                  {fetch.fact, failure->fact, step.fact},
                  causes::program_ignored_error};
   if (target.empty() && step.follows_sql_failure)
-    return Cause{format("program {} committed their offsets after an SQL statement or a database "
+    return Cause{Phrase("program {} committed their offsets after an SQL statement or a database "
                         "connection had failed",
                         program),
                  {fetch.fact, step.fact},
@@ -366,19 +370,20 @@ std::optional<ProgramRecords::Cause> ProgramRecords::why_unwritten(const Partiti
         return each.second.process == step.process && each.first > later->first;
       });
   const bool was_in_progress = !process.is_running() && missing.was_in_progress(process, step.at);
-  const auto with_unmet = missing.unmet.empty() ? "" : " with " + missing.unmet;
+  const auto with_unmet = missing.unmet.empty() ? "" : Phrase(" with {}", missing.unmet);
   if (end && was_in_progress && !has_gone_on && !has_committed_more)
     return with_lost_files(
-        {end->why + " after it committed their offsets, and had not written them" + with_unmet,
+        {Phrase("{} after it committed their offsets, and had not written them{}", end->why,
+                with_unmet),
          {fetch.fact, step.fact, end->facts.front()},
          excuses::program_early_commit},
         process, step.at);
   if (failure != nullptr && failure->fact > step.fact)
-    return Cause{format("program {} committed their offsets, and then {}", program, failure->why),
+    return Cause{Phrase("program {} committed their offsets, and then {}", program, failure->why),
                  {fetch.fact, step.fact, failure->fact},
                  excuses::program_early_commit};
   const Cause skipped{
-      format("program {} committed their offsets without writing them{}", program, with_unmet),
+      Phrase("program {} committed their offsets without writing them{}", program, with_unmet),
       {fetch.fact, step.fact},
       causes::program_skipped_record};
   return was_in_progress ? with_lost_files(skipped, process, step.at) : skipped;
@@ -400,9 +405,9 @@ std::optional<ProgramRecords::Cause> ProgramRecords::why_fetched_again(
   const auto& before = fetches[fetches.size() - 2];
   const auto& first = processes_->all()[before.process];
   if (first.is_running() || first.end_fact > fetches.back().fact)
-    return Cause{format("program {} fetched them again after a rebalance or a seek", first.program),
+    return Cause{Phrase("program {} fetched them again after a rebalance or a seek", first.program),
                  {before.fact, fetches.back().fact}};
-  return Cause{format("program {} {} before their offsets were committed, and processed them again",
+  return Cause{Phrase("program {} {} before their offsets were committed, and processed them again",
                       first.program, first.ending),
                {before.fact, first.end_fact, fetches.back().fact}};
 }
@@ -431,7 +436,7 @@ std::optional<ProgramRecords::Cause> ProgramRecords::passed_on(const std::string
     if (processes_->all()[send.process].program != program || send.at < at - close ||
         send.at > at + close || readers == readings_.end() || topic_of(partition) == target)
       continue;
-    return Cause{format("program {} sent a record to {} at that time, and program {} reads it; add "
+    return Cause{Phrase("program {} sent a record to {} at that time, and program {} reads it; add "
                         "a `leads-to` from that topic to find the cause",
                         program, topic_of(partition), readers->second.begin()->first),
                  {send.fact}};

@@ -18,6 +18,7 @@
 #include "scenarios/platform/views/processes.h"
 #include "scenarios/platform/views/sql_failures.h"
 #include "scenarios/user_programs/workloads/http_request.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario::ledger {
@@ -54,7 +55,7 @@ class ProgramRecords {
   };
   /// In words that fit a flow, "... them", and the events of one example.
   struct Cause {
-    std::string why;
+    Phrase why;
     std::vector<sim::EventId> facts{};
     AllowedBy allowed_by = causes::application;
   };
@@ -67,8 +68,9 @@ class ProgramRecords {
     /// Whether the process, which had the input at that instant, was still working on it when it ended.
     std::function<bool(const traffic::Process&, Instant)> was_in_progress{};
 
-    std::string text() const {
-      return unmet.empty() ? "nothing was written for them" : "their output does not have " + unmet;
+    Phrase text() const {
+      return unmet.empty() ? Phrase("nothing was written for them")
+                           : Phrase("their output does not have {}", unmet);
     }
   };
 

@@ -7,7 +7,7 @@
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/platform/ledger/client_outages.h"
 #include "sim/base/contains.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 namespace {
@@ -24,7 +24,7 @@ bool overlap_long(const StallPeriod& one, const StallPeriod& other) {
 /// The topic that it writes or reads; empty for other flows.
 std::string topic_of_timing(const Timing& timing) {
   constexpr std::string_view prefix = "topic ";
-  const auto& end = timing.is_write ? timing.to : timing.from;
+  const std::string& end = timing.is_write ? timing.to : timing.from;
   return end.starts_with(prefix) ? end.substr(prefix.size()) : "";
 }
 
@@ -76,7 +76,7 @@ class Stalls {
       add_slow_writes(timing);
       for (const auto& stall : timing.stalls) {
         const auto standstills = standstills_in(stall, timing);
-        for (const auto& each : standstills) add_stall(timing, each, "nothing");
+        for (const auto& each : standstills) add_stall(timing, each, Phrase("nothing"));
         // A consumer that lags reads its partitions in turn, so each waits long.
         if (standstills.empty() && !lag) add_stalled_partition(timing, stall);
       }
@@ -92,11 +92,11 @@ class Stalls {
       return;
     const auto& links = timing.evidence.links;
     add(timing, "growing lag",
-        format("the lag from {} to {} grew to {}", timing.from, timing.to,
+        Phrase("the lag from {} to {} grew to {}", timing.from, timing.to,
                report::rounded_text(duration_of(last))),
         {{causes::slow_link,
-          format("{} is slower than its input", links.empty() ? timing.to : links.back())},
-         "it kept working all that time"});
+          Phrase("{} is slower than its input", links.empty() ? timing.to : Phrase(links.back()))},
+         Phrase("it kept working all that time")});
   }
 
   void add_slow_writes(const Timing& timing) {
@@ -108,7 +108,7 @@ class Stalls {
     if (!timing.is_write || median < slow || std::ranges::any_of(timing.stalls, is_reported))
       return;
     add(timing, "slowdown",
-        format("the median latency of {} from {} to {} was {}",
+        Phrase("the median latency of {} from {} to {} was {}",
                report::counted(timing.latency.count(), "write"), timing.from, timing.to,
                report::rounded_text(*median)),
         {causes::unknown, ""});
@@ -121,10 +121,10 @@ class Stalls {
       if (overlap_long(each, joined) && duration_of(each) > duration_of(longest)) longest = each;
     }
     if (duration_of(longest) > Duration::zero())
-      add_stall(timing, longest, "in one partition or client, nothing");
+      add_stall(timing, longest, Phrase("in one partition or client, nothing"));
   }
 
-  void add_stall(const Timing& timing, const StallPeriod& stall, std::string_view subject) {
+  void add_stall(const Timing& timing, const StallPeriod& stall, const Phrase& subject) {
     const auto reports_it = [&](const Timing& part) {
       return includes(timing, part) && std::ranges::any_of(part.stalls, [&](const auto& own) {
                return overlap_long(own, stall);
@@ -135,7 +135,7 @@ class Stalls {
     const bool has_cause = !cause.allowed_by.empty();
     if (!has_cause) cause = {causes::unknown, ""};
     add(timing, "stall",
-        format("{} got from {} to {} for {}, from {} on", subject, timing.from, timing.to,
+        Phrase("{} got from {} to {} for {}, from {} on", subject, timing.from, timing.to,
                report::rounded_text(duration_of(stall)),
                report::rounded_text(stall.from.time_since_epoch())),
         cause);
@@ -158,7 +158,7 @@ class Stalls {
     return {};
   }
 
-  void add(const Timing& timing, std::string unit, std::string message,
+  void add(const Timing& timing, std::string unit, Phrase message,
            const ClientTroubles::Cause& cause) {
     all_.push_back(outage_of(excuses::long_stall, std::move(unit), 1, std::move(message), cause));
     if (const auto topic = topic_of_timing(timing); !topic.empty())

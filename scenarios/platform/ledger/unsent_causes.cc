@@ -5,7 +5,7 @@
 
 #include "scenarios/common/database_users.h"
 #include "scenarios/program_traffic/excuses.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 namespace {
@@ -54,14 +54,14 @@ std::optional<Cause> by_later_change(const Rows& rows, const char* subject,
     if (!last.removes() &&
         (last.commit == row->changes.front().commit || programs.writer_of(last.fact).empty()))
       continue;
-    const auto change = format("{} were {}", subject, last.removes() ? "deleted" : "updated");
+    const auto change = Phrase("{} were {}", subject, last.removes() ? "deleted" : "updated");
     const auto end = programs.end_after_write(last.fact, missing);
-    if (!end) return Cause{change + ", and " + missing.text(), {last.fact}};
-    return Cause{format("{} after {}, and had not sent them", end->why, change),
+    if (!end) return Cause{Phrase("{}, and {}", change, missing.text()), {last.fact}};
+    return Cause{Phrase("{} after {}, and had not sent them", end->why, change),
                  {last.fact, end->facts.front()},
-                 last.removes()
-                     ? causes::program_early_delete
-                     : AllowedBy(causes::program_early_delete, "an update before the send")};
+                 last.removes() ? causes::program_early_delete
+                                : AllowedBy(causes::program_early_delete,
+                                            Phrase("an update before the send"))};
   }
   return std::nullopt;
 }
@@ -82,7 +82,7 @@ Cause why_unsent(const LeadsTo::End& from, const LeadsToItems::Item& input,
                                 : programs.end_after_write(input.fact, missing);
   if (!end) return {missing.text()};
   return programs.with_files_lost_at_end(
-      {format("{} after it {} them, and {}", end->why, from.is_http ? "answered" : "committed",
+      {Phrase("{} after it {} them, and {}", end->why, from.is_http ? "answered" : "committed",
               missing.text()),
        end->facts, from.is_http ? causes::program_early_response : causes::program_dual_write},
       input.at);

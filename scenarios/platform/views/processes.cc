@@ -9,6 +9,7 @@
 #include "models/protocol/wire/record_batch.h"
 #include "scenarios/program_traffic/facts.h"
 #include "scenarios/user_programs/facts.h"
+#include "sim/base/phrase.h"
 #include "sim/disk/page_cache.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -21,11 +22,11 @@ void Processes::on_fact(const sim::TraceEvent& event) {
     latest_[machine] = all_.size();
     all_.push_back({all_.size(), started->program, machine});
   } else if (const auto* exited = event.as<ProgramExited>()) {
-    end(event.node_name, exited->was_stopped ? "was stopped" : "exited", event);
+    end(event.node_name, exited->was_stopped ? Phrase("was stopped") : "exited", event);
   } else if (const auto* crashed = event.as<sim::NodeCrashed>()) {
-    end(crashed->node, "was killed", event);
+    end(crashed->node, Phrase("was killed"), event);
   } else if (const auto* dark = event.as<sim::NodeLostPower>()) {
-    end(dark->node, "lost power", event);
+    end(dark->node, Phrase("lost power"), event);
     last_power_loss_[dark->node] = event.at;
   } else if (const auto* lost = event.as<ProgramLostFiles>()) {
     for (auto& process : all_) {
@@ -77,7 +78,7 @@ void Processes::on_traffic(Process& process, const sim::TraceEvent& event) {
   }
 }
 
-void Processes::end(std::string_view machine, std::string how, const sim::TraceEvent& event) {
+void Processes::end(std::string_view machine, Phrase how, const sim::TraceEvent& event) {
   // A database server numbers its connections anew after a restart.
   std::erase_if(connections_, [machine](const auto& each) { return each.first.first == machine; });
   const auto* latest = on(machine);

@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/base/phrase.h"
 #include "sim/trace/trace.h"
 
 namespace logquake::scenario::traffic {
@@ -29,7 +30,7 @@ struct Process {
   std::size_t number = 0;  // its index in Processes::all()
   std::string program{};
   std::string machine{};
-  std::string ending{};  // "was killed", "exited"; empty while it runs
+  Phrase ending{};  // "was killed", "exited"; empty while it runs
   sim::EventId end_fact{};
   Instant ended_at{};
   std::map<std::string, Reading> readings{};  // by partition
@@ -63,7 +64,7 @@ class Processes {
 
  private:
   void on_traffic(Process& process, const sim::TraceEvent& event);
-  void end(std::string_view machine, std::string how, const sim::TraceEvent& event);
+  void end(std::string_view machine, Phrase how, const sim::TraceEvent& event);
 
   using Key = std::pair<std::string, std::int64_t>;
 

@@ -165,11 +165,11 @@ TEST_F(KafkaScenarios, SettlesTheRolesThatFaultsName) {
 
   ASSERT_EQ(report.faults.size(), 6U) << told(report);
   const auto struck = [&](std::size_t fault) { return report.faults[fault].sentence; };
-  EXPECT_TRUE(struck(0).starts_with("broker-")) << struck(0);
-  EXPECT_TRUE(struck(1).starts_with("broker-")) << struck(1);
-  EXPECT_TRUE(struck(2).starts_with("zookeeper-1 freezes")) << struck(2);
-  const auto crashed = struck(3).substr(struck(3).find("broker-"), 8);
-  EXPECT_TRUE(struck(4).starts_with(crashed)) << struck(3) << ", " << struck(4);
+  EXPECT_TRUE(struck(0).text().starts_with("broker-")) << struck(0);
+  EXPECT_TRUE(struck(1).text().starts_with("broker-")) << struck(1);
+  EXPECT_TRUE(struck(2).text().starts_with("zookeeper-1 freezes")) << struck(2);
+  const auto crashed = struck(3).text().substr(struck(3).text().find("broker-"), 8);
+  EXPECT_TRUE(struck(4).text().starts_with(crashed)) << struck(3) << ", " << struck(4);
 }
 
 TEST_F(KafkaScenarios, ARowReachesTheCopyAlthoughTheLeaderLosesItsPower) {
@@ -224,7 +224,7 @@ TEST_F(KafkaScenarios, ARowThatIsInsertedWithADeletedIdIsNotCalledAnUpdate) {
   EXPECT_EQ(report.verdict, Verdict::passed) << told(report);
   const auto& causes = report.flows.front().causes;
   EXPECT_TRUE(std::ranges::any_of(causes, [](const auto& cause) {
-    return cause.why.starts_with("they were inserted with the ids of deleted rows");
+    return cause.why.text().starts_with("they were inserted with the ids of deleted rows");
   }));
 }
 

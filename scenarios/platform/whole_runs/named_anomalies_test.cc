@@ -40,7 +40,7 @@ TEST_P(NamedAnomalies, StandInTheReport) {
     }));
   } else {
     ASSERT_FALSE(report.violations.empty());
-    EXPECT_NE(report.violations.front().message.find(named), std::string::npos);
+    EXPECT_NE(report.violations.front().message.text().find(named), std::string::npos);
   }
 }
 

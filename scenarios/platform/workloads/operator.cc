@@ -12,6 +12,7 @@
 #include "models/connect/data/json.h"
 #include "models/connect/worker/rest.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -38,7 +39,7 @@ class Operator {
     }
     progress_.has_created_topics = true;
     if (progress_.are_replicas_ready) {
-      begin("is waiting for the replicas");
+      begin(Phrase("is waiting for the replicas"));
       while (!progress_.are_replicas_ready()) node_.sleep_for(look_again);
     }
     for (std::size_t at = 0; at < plan_.connectors.size(); ++at)
@@ -73,7 +74,7 @@ class Operator {
                             std::set<std::string> missing, bool has_transactions) {
     std::erase_if(missing, [this](const auto& topic) { return is_created_on_demand(topic); });
     for (const auto& [group, topics] : groups) {
-      begin(format("is waiting for the coordinator of group {}", group));
+      begin(Phrase("is waiting for the coordinator of group {}", group));
       ask_the_cluster([this, &name = group](kafka::Admin& admin) {
         const auto offsets = admin.group_offsets(name);
         if (!offsets) progress_.trouble = to_string(offsets.error());
@@ -83,7 +84,7 @@ class Operator {
         if (!missing.contains(topic)) commit_first_offsets(group, topic);
       }
     }
-    begin("is waiting for a transaction coordinator");
+    begin(Phrase("is waiting for a transaction coordinator"));
     while (has_transactions && !try_transactions()) node_.sleep_for(look_again);
     progress_.is_ready = true;
   }
@@ -91,7 +92,7 @@ class Operator {
  private:
   /// Asks for the topic's metadata as a producer does, which creates it if the brokers allow that.
   bool is_created_on_demand(const std::string& topic) {
-    begin(format("is creating topic {}", topic));
+    begin(Phrase("is creating topic {}", topic));
     auto config = plan_.admin;
     config["max.block.ms"] = "5000";  // chosen: a healthy cluster needs less than a second
     auto producer = kafka::Producer::create(node_, config);
@@ -124,23 +125,23 @@ class Operator {
     }
   }
 
-  void begin(std::string task) {
+  void begin(Phrase task) {
     progress_.task = std::move(task);
-    progress_.trouble.clear();
+    progress_.trouble = {};
   }
 
   void wait_for_brokers() {
-    begin(format("is waiting for {} brokers", plan_.brokers));
+    begin(Phrase("is waiting for {} brokers", plan_.brokers));
     ask_the_cluster([&](kafka::Admin& admin) {
       const auto brokers = admin.brokers();
-      progress_.trouble =
-          brokers ? format("{} registered so far", brokers->size()) : to_string(brokers.error());
+      progress_.trouble = brokers ? Phrase("{} registered so far", brokers->size())
+                                  : Phrase(to_string(brokers.error()));
       return brokers && static_cast<int>(brokers->size()) >= plan_.brokers;
     });
   }
 
   void create(const kafka::NewTopic& topic) {
-    begin(format("is creating topic {}", topic.name));
+    begin(Phrase("is creating topic {}", topic.name));
     bool has_waited = false;
     ask_the_cluster([&](kafka::Admin& admin) {
       const auto created = admin.create_topic(topic);
@@ -155,13 +156,13 @@ class Operator {
           topic.replication <= plan_.brokers && !std::exchange(has_waited, true))
         return false;
       progress_.refused_topic = topic.name;
-      progress_.refused = format("create topic {}: {}", topic.name, progress_.trouble);
+      progress_.refused = Phrase("create topic {}: {}", topic.name, progress_.trouble);
       return true;
     });
   }
 
   void commit_first_offsets(const std::string& group, const std::string& topic) {
-    begin(format("is committing the first offsets of group {}", group));
+    begin(Phrase("is committing the first offsets of group {}", group));
     ask_the_cluster([&](kafka::Admin& admin) {
       const auto described = admin.describe_topic(topic);
       if (!described) return false;
@@ -175,7 +176,7 @@ class Operator {
   }
 
   void post(const std::string& json, const std::string& name) {
-    begin(format("is posting connector {}", name));
+    begin(Phrase("is posting connector {}", name));
     while (!post_once(json, name)) node_.sleep_for(look_again);
   }
 
@@ -187,11 +188,11 @@ class Operator {
                            {.method = "POST", .path = "/connectors", .body = json}, call_patience);
     if (answer && answer->status < 300) return true;
     if (answer && answer->status == conflict && look_at(name) == found) return true;
-    progress_.trouble = answer ? format("{} {}", answer->status, answer->body)
-                               : std::string("the worker does not respond");
+    progress_.trouble = answer ? Phrase("{} {}", answer->status, answer->body)
+                               : Phrase("the worker does not respond");
     if (!answer || answer->status >= server_error || answer->status == conflict) return false;
     progress_.refused_topic.clear();
-    progress_.refused = format("POST connector {}: {}", name, progress_.trouble);
+    progress_.refused = Phrase("POST connector {}: {}", name, progress_.trouble);
     return true;
   }
 

@@ -12,6 +12,7 @@
 #include "scenarios/kafka/views/held_groups.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -64,9 +65,9 @@ class DeadEnds : PlatformAtEnd {
       std::string members;
       for (const auto broker : isr)
         members += format("{}{}", members.empty() ? "" : ", ", broker_node(broker));
-      const auto why = format("its in-sync replicas ({}) are permanently down", members);
+      const auto why = Phrase("its in-sync replicas ({}) are permanently down", members);
       const auto closed =
-          Reason::by(excuses::isr_is_gone, format("{} is offline: {}", partition, why));
+          Reason::by(excuses::isr_is_gone, Phrase("{} is offline: {}", partition, why));
       closed_.try_emplace(topic_of(partition), closed);
       block(closed);
       explain_partition(pending_replicas, partition, Reason::by(excuses::isr_is_gone, why));
@@ -75,7 +76,7 @@ class DeadEnds : PlatformAtEnd {
           explain(each, Reason::by(excuses::isr_is_gone, why));
         } else if (view.coordinates(partition, each.group)) {
           explain(each, Reason::by(excuses::isr_is_gone,
-                                   format("the group has no coordinator, because {} is offline: {}",
+                                   Phrase("the group has no coordinator, because {} is offline: {}",
                                           partition, why)));
         }
       }
@@ -85,19 +86,22 @@ class DeadEnds : PlatformAtEnd {
   void of_readers() {
     for (const auto& each : behind) {
       if (is_stranded(each)) {
-        explain(each, Reason::by(excuses::stale_metadata,
-                                 "its consumer knows only brokers that are permanently down, and "
-                                 "never contacts the bootstrap servers again"));
+        explain(each,
+                Reason::by(excuses::stale_metadata,
+                           Phrase("its consumer knows only brokers that are permanently down, and "
+                                  "never contacts the bootstrap servers again")));
       } else if (inherited_shares.are_empty(each.group)) {
-        explain(each, Reason::by(excuses::empty_static_assignment,
-                                 "its static member rejoined with an empty assignment, which "
-                                 "triggers no rebalance"));
+        explain(each,
+                Reason::by(excuses::empty_static_assignment,
+                           Phrase("its static member rejoined with an empty assignment, which "
+                                  "triggers no rebalance")));
       } else if (const auto refused = obstacles.of_topic(std::string(kafka::offsets_topic));
                  refused && !gone.empty() && !view.has_topic(kafka::offsets_topic)) {
         explain(each,
-                Reason::by(excuses::no_offsets_topic,
-                           "the group has no coordinator, because a broker is permanently down: " +
-                               refused->why));
+                Reason::by(
+                    excuses::no_offsets_topic,
+                    Phrase("the group has no coordinator, because a broker is permanently down: {}",
+                           refused->why)));
       }
     }
   }
@@ -148,10 +152,11 @@ class DeadEnds : PlatformAtEnd {
         });
     for (const auto& [partition, line] : view.sinks_behind(plan.folded_topics)) {
       if (!is_uncoordinated && !orphaned_.contains(partition)) continue;
-      explain_partition(pending_sink, partition,
-                        Reason::by(excuses::isr_is_gone,
-                                   "the in-sync replicas of this partition, or of the sink group's "
-                                   "offsets partition, are permanently down"));
+      explain_partition(
+          pending_sink, partition,
+          Reason::by(excuses::isr_is_gone,
+                     Phrase("the in-sync replicas of this partition, or of the sink group's "
+                            "offsets partition, are permanently down")));
     }
     for (const auto& table : rows) {
       std::int64_t count = 0;
@@ -171,9 +176,10 @@ class DeadEnds : PlatformAtEnd {
       explain(
           *table,
           Reason::by(excuses::isr_is_gone,
-                     lost == count ? "every in-sync replica that has these rows is permanently down"
-                                   : "the sink's group has no coordinator: the in-sync replicas of "
-                                     "its offsets partition are permanently down"));
+                     lost == count
+                         ? Phrase("every in-sync replica that has these rows is permanently down")
+                         : Phrase("the sink's group has no coordinator: the in-sync replicas of "
+                                  "its offsets partition are permanently down")));
     }
   }
 
@@ -195,7 +201,7 @@ class DeadEnds : PlatformAtEnd {
         if (read == partition) explain_partition(pending_sink, partition, *excuse);
       }
       const auto closed =
-          Reason::by(*excuse->entry, format("{} accepts no writes: {}", partition, excuse->why));
+          Reason::by(*excuse->entry, Phrase("{} accepts no writes: {}", partition, excuse->why));
       of_refused_rows(partition, closed);
       of_sinks_without_coordinator(partition, closed);
       of_captures(topic_of(partition), closed);
@@ -281,7 +287,7 @@ class DeadEnds : PlatformAtEnd {
   // ends with nothing: no reader gets there before somebody writes again.
   void of_compacted_ends() {
     const auto why = [](const std::string& partition) {
-      return format(
+      return Phrase(
           "the leader of {} compacted its last records away, then lost the newer records that "
           "replaced them",
           partition);
@@ -330,7 +336,7 @@ class DeadEnds : PlatformAtEnd {
   }
 
   std::map<std::string, std::vector<kafka::BrokerId>> orphaned_;
-  std::map<std::string, std::string> unsettled_;
+  std::map<std::string, Phrase> unsettled_;
   // Topics with a partition that takes no records for good, and why.
   std::map<std::string, Reason> closed_;
   std::vector<DeadEnd> found_;

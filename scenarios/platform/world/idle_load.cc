@@ -8,7 +8,7 @@
 
 #include "scenarios/database/world/database_world.h"
 #include "scenarios/kafka/views/topic_identity.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/suggestion.h"
 #include "sim/base/text.h"
 
@@ -16,7 +16,7 @@ namespace logquake::scenario {
 namespace {
 
 /// What somebody said, behind what he said it about.
-std::string said(const std::string& why) { return why.empty() ? why : ": " + why; }
+Phrase said(const Phrase& why) { return why.empty() ? why : Phrase(": {}", why); }
 
 class IdleParts {
  public:
@@ -37,17 +37,17 @@ class IdleParts {
       read_.insert(group.workload.topics.begin(), group.workload.topics.end());
   }
 
-  std::vector<std::string> find() && {
+  std::vector<Phrase> find() && {
     lines_ = idle_statements(load_.plan, load_.databases);
     producers();
     for (const auto& source : load_.copies.idle_sources())
       lines_.push_back(
-          format("the source {} has read no row: {}", source.connector, why_idle(source)));
+          Phrase("the source {} has read no row: {}", source.connector, why_idle(source)));
     groups();
     for (const auto& sink : load_.plan.sinks) judge(sink);
     for (const auto& terminal : load_.terminals) {
       if (terminal->done_so_far == 0)
-        lines_.push_back(format("no command succeeded{}", said(terminal->trouble)));
+        lines_.push_back(Phrase("no command succeeded{}", said(terminal->trouble)));
     }
     return std::move(lines_);
   }
@@ -58,7 +58,7 @@ class IdleParts {
       const auto& topic = load_.plan.produce[at].topic;
       if (load_.producers[at]->done_so_far > 0) continue;
       const auto obstacle = load_.obstacles.of_topic(topic);
-      lines_.push_back(format("no record for {} was acknowledged{}", topic,
+      lines_.push_back(Phrase("no record for {} was acknowledged{}", topic,
                               said(obstacle ? obstacle->why : load_.producers[at]->trouble)));
     }
   }
@@ -76,12 +76,12 @@ class IdleParts {
       const auto& name = group.workload.config.at("group.id");
       const auto& topics = group.workload.topics;
       if (records[{name, topics}] > 0) {
-        misnamed("group " + name, topics);
+        misnamed(Phrase("group {}", name), topics);
         continue;
       }
       if (has_lost_all(topics) || has_skipped(name, topics)) continue;
       const auto obstacle = load_.obstacles.of_group(name);
-      lines_.push_back(format("group {} has read no record of {}{}", name, joined(topics),
+      lines_.push_back(Phrase("group {} has read no record of {}{}", name, joined(topics),
                               said(obstacle ? obstacle->why : why_empty(topics))));
     }
   }
@@ -95,10 +95,10 @@ class IdleParts {
     if (std::ranges::any_of(topics, is_dead_end) || has_lost_all(topics)) return;
     if (load_.copies.rows_of(sink.connector) == 0) {
       lines_.push_back(
-          format("the sink {} has written no row{}", sink.connector, said(why_idle(sink, topics))));
+          Phrase("the sink {} has written no row{}", sink.connector, said(why_idle(sink, topics))));
       return;
     }
-    misnamed("the sink " + sink.connector, topics);
+    misnamed(Phrase("the sink {}", sink.connector), topics);
     for (const auto& [partition, line] : load_.view.sinks_behind(load_.plan.uncompared)) {
       const auto topic = topic_of(partition);
       if (!sink.tables.contains(topic)) continue;
@@ -109,32 +109,32 @@ class IdleParts {
 
   // An empty topic among others may be meant, as one that the scenario makes itself is, unless
   // another one waits for a reader.
-  void misnamed(const std::string& reader, const std::vector<std::string>& topics) {
+  void misnamed(const Phrase& reader, const std::vector<std::string>& topics) {
     for (const auto& topic : topics) {
       const auto& made = load_.plan.operations.topics;
       const bool is_made = std::any_of(made.begin(), made.end(),
                                        [&topic](const auto& each) { return each.name == topic; });
       const auto meant = meant_by(topic);
       if (!is_made && meant && !read_.contains(*meant))
-        lines_.push_back(format("{} subscribes to an empty topic: {}", reader, why_empty({topic})));
+        lines_.push_back(Phrase("{} subscribes to an empty topic: {}", reader, why_empty({topic})));
     }
   }
 
-  std::string why_idle(const CopyWork::IdleSource& source) const {
+  Phrase why_idle(const CopyWork::IdleSource& source) const {
     if (const auto obstacle = load_.obstacles.of_sources()) return obstacle->why;
-    if (source.queries == 0) return "it ran no query";
-    if (source.queries == 1) return "its only query ran before any row existed";
-    return format("{} queries returned no rows", source.queries);
+    if (source.queries == 0) return Phrase("it ran no query");
+    if (source.queries == 1) return Phrase("its only query ran before any row existed");
+    return Phrase("{} queries returned no rows", source.queries);
   }
 
-  std::string why_idle(const CopyingSink& sink, const std::vector<std::string>& topics) const {
-    if (topics.empty()) return "its topics.regex matches no topic of the scenario";
+  Phrase why_idle(const CopyingSink& sink, const std::vector<std::string>& topics) const {
+    if (topics.empty()) return Phrase("its topics.regex matches no topic of the scenario");
     for (const auto& topic : topics) {
       if (!written_.contains(topic)) continue;
       if (const auto obstacle = load_.obstacles.of_sink(topic)) return obstacle->why;
       if (const auto obstacle = load_.obstacles.of_group("connect-" + sink.connector))
         return obstacle->why;
-      return format("the records of topic {} have not reached its database", topic);
+      return Phrase("the records of topic {} have not reached its database", topic);
     }
     return why_empty(topics);
   }
@@ -158,22 +158,23 @@ class IdleParts {
   }
 
   /// Nothing where somebody wrote to one of them.
-  std::string why_empty(const std::vector<std::string>& topics) const {
+  Phrase why_empty(const std::vector<std::string>& topics) const {
     for (const auto& topic : topics) {
       if (const auto meant = meant_by(topic))
-        return format("nothing was written to the topic \"{}\"; did you mean \"{}\"?", topic,
+        return Phrase("nothing was written to the topic \"{}\"; did you mean \"{}\"?", topic,
                       *meant);
     }
     const auto is_written = [this](const auto& topic) { return written_.contains(topic); };
     if (std::any_of(topics.begin(), topics.end(), is_written)) return {};
     for (const auto& topic : topics) {
       if (once_written_.contains(topic))
-        return format("Kafka has lost every record written to the topic {}", topic);
+        return Phrase("Kafka has lost every record written to the topic {}", topic);
       if (const auto obstacle = load_.obstacles.of_topic(topic)) return obstacle->why;
     }
     const auto source = load_.obstacles.of_sources();
-    return format("nothing was written to {} {}{}", topics.size() == 1 ? "the topic" : "any of",
-                  joined(topics), said(source ? source->why : ""));
+    return Phrase("nothing was written to {} {}{}",
+                  topics.size() == 1 ? Phrase("the topic") : Phrase("any of"), joined(topics),
+                  said(source ? source->why : ""));
   }
 
   /// Of an empty topic: one with records whose name is nearly the same.
@@ -186,11 +187,11 @@ class IdleParts {
   std::set<std::string> written_;       // topics that have had records
   std::set<std::string> once_written_;  // also those whose leaders have lost them all
   std::set<std::string> read_;          // those that somebody asks for
-  std::vector<std::string> lines_;
+  std::vector<Phrase> lines_;
 };
 
 }  // namespace
 
-std::vector<std::string> idle_parts(const LoadAtEnd& load) { return IdleParts(load).find(); }
+std::vector<Phrase> idle_parts(const LoadAtEnd& load) { return IdleParts(load).find(); }
 
 }  // namespace logquake::scenario

@@ -10,6 +10,7 @@
 #include "scenarios/connect/views/copy_work.h"
 #include "scenarios/connect/views/obstacles.h"
 #include "scenarios/kafka/views/cluster_view.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -27,6 +28,6 @@ struct LoadAtEnd {
 };
 
 /// A line for each, with the reason in the system's own words.
-std::vector<std::string> idle_parts(const LoadAtEnd& load);
+std::vector<Phrase> idle_parts(const LoadAtEnd& load);
 
 }  // namespace logquake::scenario

@@ -21,6 +21,7 @@
 #include "scenarios/platform/world/step_dispatch.h"
 #include "scenarios/platform/world/warm_up.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -182,8 +183,9 @@ std::vector<DeadEnd> KafkaWorld::dead_ends() const {
     for (const auto& each : pending())
       all.push_back(
           {each.line, each.clause,
-           "no transaction can start, because of transaction.state.log.replication.factor: " +
-               refused->why,
+           Phrase(
+               "no transaction can start, because of transaction.state.log.replication.factor: {}",
+               refused->why),
            true});
   }
   std::ranges::move(cluster_.dead_ends_of(pending()), std::back_inserter(all));
@@ -234,9 +236,9 @@ std::vector<Pending> KafkaWorld::pending() const {
   if (unready_) return {Pending{unready_->pending, {}}};
   std::vector<Pending> pending;
   if (!operator_->refused.empty())
-    pending.push_back({"an admin operation was rejected: " + operator_->refused, {}});
+    pending.push_back({Phrase("an admin operation was rejected: {}", operator_->refused), {}});
   else if (!operator_->is_ready)
-    pending.push_back({"the operator " + operator_->task,
+    pending.push_back({Phrase("the operator {}", operator_->task),
                        {},
                        operator_->trouble + cluster_.client_troubles().last_worker_exit(),
                        std::string(pending_setup)});
@@ -265,13 +267,13 @@ void KafkaWorld::explain(Pending& pending) const {
   }
 }
 
-std::vector<std::string> KafkaWorld::idle() const {
+std::vector<Phrase> KafkaWorld::idle() const {
   if (unready_)
-    return {format("the workloads could not start: {}: {}", unready_->pending, unready_->why)};
+    return {Phrase("the workloads could not start: {}: {}", unready_->pending, unready_->why)};
   if (auto lines = steps_ ? steps_->idle_writers() : std::nullopt) return *std::move(lines);
   // A step tells its caller of such an error.
   if (!failed_sql_->empty() && !steps_)
-    return {format("{} failed: {}", run_sql_action, *failed_sql_)};
+    return {Phrase("{} failed: {}", run_sql_action, *failed_sql_)};
   // From upstream to downstream, because the first line is the headline: a source that captures no
   // table is the reason for its idle sink.
   auto lines = stores_.idle();
@@ -294,7 +296,7 @@ std::vector<std::string> KafkaWorld::idle() const {
       !lines.empty() && !errors.empty()) {
     const auto& [who, tally] = *errors.begin();
 
-    lines.insert(lines.begin(), format("{} exited: {}", who.first, tally.cause.why));
+    lines.insert(lines.begin(), Phrase("{} exited: {}", who.first, tally.cause.why));
   }
   return lines;
 }

@@ -17,6 +17,7 @@
 #include "scenarios/kafka/world/platform.h"
 #include "scenarios/platform/ledger/client_outages.h"
 #include "scenarios/platform/views/platform_sight.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -36,7 +37,7 @@ class KafkaWorld : public ServersWorld, public SteppedWorld {
 
   SteppedWorld* steps() override { return this; }
   bool is_ready() const override;
-  std::string preparing() const override { return operator_->task; }
+  Phrase preparing() const override { return operator_->task; }
   std::vector<Pending> warm_up() override;
   void start_load() override;
   std::set<std::string> expendable(sim::Random& random) const override {
@@ -45,7 +46,7 @@ class KafkaWorld : public ServersWorld, public SteppedWorld {
   void healed(const std::set<std::string>& gone) override;
   std::vector<DeadEnd> dead_ends() const override;
   bool has_load() const override;
-  std::vector<std::string> idle() const override;
+  std::vector<Phrase> idle() const override;
   std::vector<Pending> pending() const override;
   bool is_settled() const override;
   bool has_work_in_flight() const override;

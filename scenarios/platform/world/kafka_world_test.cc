@@ -46,9 +46,12 @@ TEST(KafkaWorld, ProvesNothingWhereSettingsKeepTheClusterFromGettingReady) {
   };
   const std::string no_answer = "ZooKeeper does not answer in zookeeper.connection.timeout.ms";
 
-  EXPECT_NE(why_unknown("zookeeper.connection.timeout.ms=1").find(no_answer), std::string::npos);
-  EXPECT_NE(why_unknown("zookeeper.session.timeout.ms=1").find(no_answer), std::string::npos);
+  EXPECT_NE(why_unknown("zookeeper.connection.timeout.ms=1").text().find(no_answer),
+            std::string::npos);
+  EXPECT_NE(why_unknown("zookeeper.session.timeout.ms=1").text().find(no_answer),
+            std::string::npos);
   EXPECT_NE(why_unknown("default.replication.factor=5")
+                .text()
                 .find("Replication factor: 5 larger than available brokers: 3."),
             std::string::npos);
   EXPECT_EQ(run_with("default.replication.factor=3").verdict, report::Verdict::passed);

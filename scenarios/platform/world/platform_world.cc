@@ -13,7 +13,7 @@
 #include "scenarios/platform/world/dead_ends.h"
 #include "scenarios/platform/world/kafka_world.h"
 #include "scenarios/platform/world/server_runtime.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -62,8 +62,8 @@ class PlatformWorld : public CompositeWorld {
   bool is_settled() const override {
     return has_failed_program() ? kafka_->is_settled() : CompositeWorld::is_settled();
   }
-  std::vector<std::string> idle() const override {
-    return has_failed_program() ? std::vector<std::string>() : CompositeWorld::idle();
+  std::vector<Phrase> idle() const override {
+    return has_failed_program() ? std::vector<Phrase>() : CompositeWorld::idle();
   }
   std::vector<report::Flow> flows(bool has_settled) const override {
     return CompositeWorld::flows(has_settled && !has_failed_program());

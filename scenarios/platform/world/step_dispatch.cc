@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario {
@@ -53,18 +54,18 @@ bool StepDispatch::has_unused_writer() const {
   });
 }
 
-std::optional<std::vector<std::string>> StepDispatch::idle_writers() const {
+std::optional<std::vector<Phrase>> StepDispatch::idle_writers() const {
   const auto writers = this->writers();
   const auto used =
       std::ranges::count_if(writers, [](const auto& load) { return load->inbox->was_used(); });
   if (used == std::ssize(writers)) return std::nullopt;
   if (used == 0 && !administrator_.has_written())
-    return std::vector<std::string>{"nothing was tested: no step wrote a record or a row"};
+    return std::vector{Phrase("nothing was tested: no step wrote a record or a row")};
   auto lines = stores_.idle();
   for (std::size_t at = 0; at < cluster_.producers().size(); ++at) {
     const auto& producer = *cluster_.producers()[at];
     if (producer.inbox->was_used() && producer.done_so_far == 0)
-      lines.push_back(format("no record for {} was acknowledged: {}", plan_.produce[at].topic,
+      lines.push_back(Phrase("no record for {} was acknowledged: {}", plan_.produce[at].topic,
                              producer.trouble));
   }
   return lines;

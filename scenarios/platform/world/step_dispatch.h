@@ -10,6 +10,7 @@
 #include "scenarios/kafka/world/cluster_world.h"
 #include "scenarios/platform/steps/administrator_steps.h"
 #include "scenarios/platform/steps/client_steps.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -30,7 +31,7 @@ class StepDispatch {
   bool has_unused_writer() const;
   /// World::idle() of a run in which some writer was never asked to write: it is then no sign of a
   /// mistake that readers got nothing. Nothing where every writer was asked.
-  std::optional<std::vector<std::string>> idle_writers() const;
+  std::optional<std::vector<Phrase>> idle_writers() const;
 
  private:
   Loads writers() const;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "scenarios/platform/workloads/operator.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -23,12 +24,12 @@ std::vector<Pending> WarmUp::advance() {
     prepare_coordinators(simulation_.node(operator_node), plan_, operator_, servers_.have_topic);
   }
   if (operator_ && !operator_->is_ready)
-    missing.push_back({"the operator " + operator_->task, {}, operator_->trouble});
+    missing.push_back({Phrase("the operator {}", operator_->task), {}, operator_->trouble});
 
   if (!missing.empty()) calm_since_ = simulation_.now();
   // Chosen: twice replica.fetch.backoff.ms, after which every follower of a new topic fetches.
   if (missing.empty() && (!operator_ || calm < 2s))
-    missing.push_back({"followers start to fetch", {}});
+    missing.push_back({Phrase("followers start to fetch"), {}});
   return missing;
 }
 

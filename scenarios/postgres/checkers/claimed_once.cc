@@ -4,7 +4,7 @@
 #include "models/database/facts.h"
 #include "scenarios/common/checker_factory.h"
 #include "scenarios/postgres/checkers/server_check.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -24,14 +24,14 @@ class ClaimedOnce : public SelectiveChecker {
     ++claims_;
     if (before)
       findings.violation("PG-INV-3",
-                         format("row {} of {} is claimed twice: {} was {}, and is now {}",
+                         Phrase("row {} of {} is claimed twice: {} was {}, and is now {}",
                                 updated->key, table_, column_, *before, *after));
   }
 
   void at_end(const Ending&, Findings& findings) override {
     if (claims_ == 0)
-      return findings.unknown(format("no update has set {} in {}", column_, table_));
-    findings.promise("PG-INV-3", format("{} claims in {}", claims_, table_));
+      return findings.unknown(Phrase("no update has set {} in {}", column_, table_));
+    findings.promise("PG-INV-3", Phrase("{} claims in {}", claims_, table_));
   }
 
  private:

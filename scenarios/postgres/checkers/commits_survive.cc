@@ -4,6 +4,7 @@
 #include "models/database/facts.h"
 #include "scenarios/postgres/checkers/server_check.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -34,7 +35,7 @@ class CommitsSurvive : public ServerCheck {
       for (const auto& lost : servers().lost()) {
         findings.breach({"PG-INV-1",
                          report::Harm::loss,
-                         format("{} lacks an acknowledged commit", event.node_name),
+                         Phrase("{} lacks an acknowledged commit", event.node_name),
                          {},
                          1,
                          {lost.fact}},
@@ -45,7 +46,7 @@ class CommitsSurvive : public ServerCheck {
 
   void at_end(const Ending&, Findings& findings) override {
     findings.promise("PG-INV-1",
-                     format("{}: {} commits acknowledged", servers().primary(), commits_));
+                     Phrase("{}: {} commits acknowledged", servers().primary(), commits_));
   }
 
  private:
@@ -58,14 +59,14 @@ class CommitsSurvive : public ServerCheck {
     if (flushed < commit.end_lsn) {
       findings.violation(
           "PG-INV-1",
-          format("commit {} is acknowledged, but ends at {} and the WAL is flushed only to {}",
+          Phrase("commit {} is acknowledged, but ends at {} and the WAL is flushed only to {}",
                  commit.commit, postgres::lsn_text(commit.end_lsn), postgres::lsn_text(flushed)),
           {commit.fact});
     }
     if (level == "local" || was_cancelled || commit.standby_names.empty() || is_replicated(commit))
       return;
     findings.violation("PG-INV-5",
-                       format("commit {} is visible before the standbys of '{}' have it as "
+                       Phrase("commit {} is visible before the standbys of '{}' have it as "
                               "synchronous_commit={} requires",
                               commit.commit, commit.standby_names, level),
                        {commit.fact});

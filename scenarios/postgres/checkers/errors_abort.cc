@@ -4,7 +4,7 @@
 #include "models/database/facts.h"
 #include "scenarios/database/excuses.h"
 #include "scenarios/postgres/checkers/server_check.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -28,7 +28,7 @@ class ErrorsAbort : public ServerCheck {
     } else if (const auto* commit = event.as<postgres::CommitLogged>()) {
       if (const auto error = errors_.extract(commit->connection)) {
         findings.violation("PG-INV-3",
-                           format("connection {} commits a transaction that error {} had aborted",
+                           Phrase("connection {} commits a transaction that error {} had aborted",
                                   commit->connection, error.mapped().sqlstate),
                            {error.mapped().fact});
       }
@@ -37,13 +37,13 @@ class ErrorsAbort : public ServerCheck {
       if (!ended->commit_turned_rollback || !had_written_[ended->connection]) return;
       findings.breach({"PG-TXN-4",
                        report::Harm::loss,
-                       "COMMIT returned no error, but the transaction was rolled back",
+                       Phrase("COMMIT returned no error, but the transaction was rolled back"),
                        {},
                        1,
                        {event.id},
                        "transaction"},
                       error ? Grant{&excuses::pg_commit_after_error,
-                                    format("error {} had aborted it", error.mapped().sqlstate),
+                                    Phrase("error {} had aborted it", error.mapped().sqlstate),
                                     {error.mapped().fact}}
                             : Grant{});
     } else if (event.as<database::Recovered>() != nullptr) {
@@ -52,7 +52,7 @@ class ErrorsAbort : public ServerCheck {
   }
 
   void at_end(const Ending&, Findings& findings) override {
-    if (count_ > 0) findings.promise("PG-INV-3", format("{} errors within transactions", count_));
+    if (count_ > 0) findings.promise("PG-INV-3", Phrase("{} errors within transactions", count_));
   }
 
  private:

@@ -4,7 +4,7 @@
 #include "models/database/facts.h"
 #include "models/postgres/storage/engine.h"
 #include "scenarios/postgres/checkers/server_check.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -34,7 +34,7 @@ class SequencesAdvance : public ServerCheck {
   }
 
   void at_end(const Ending&, Findings& findings) override {
-    if (count_ > 0) findings.promise("PG-INV-4", format("{} sequence values", count_));
+    if (count_ > 0) findings.promise("PG-INV-4", Phrase("{} sequence values", count_));
   }
 
  private:
@@ -53,7 +53,7 @@ class SequencesAdvance : public ServerCheck {
     const auto earlier = taken.find(fact.value);
     if (earlier == taken.end() || cycles(fact.sequence)) return;
     findings.breach({"PG-INV-4", report::Harm::divergence,
-                     format("{} gives out {} again, which commit {} took", fact.sequence,
+                     Phrase("{} gives out {} again, which commit {} took", fact.sequence,
                             fact.value, earlier->second)},
                     servers().damage());
   }

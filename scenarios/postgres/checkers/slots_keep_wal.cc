@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "scenarios/postgres/checkers/server_check.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -17,11 +17,11 @@ class SlotsKeepWal : public ServerCheck {
                        postgres::Started, postgres::CommitLogged>();
     if (!follow(event) || servers().damage()) return;
     if (const auto fault = fault_of(event, slots_[event.node]); !fault.empty())
-      findings.violation("PG-INV-7", format("on {}, {}", event.node_name, fault));
+      findings.violation("PG-INV-7", Phrase("on {}, {}", event.node_name, fault));
   }
 
   void at_end(const Ending&, Findings& findings) override {
-    if (moves_ > 0) findings.promise("PG-INV-7", format("{} moves of slots", moves_));
+    if (moves_ > 0) findings.promise("PG-INV-7", Phrase("{} moves of slots", moves_));
   }
 
  private:
@@ -29,8 +29,8 @@ class SlotsKeepWal : public ServerCheck {
     postgres::Lsn restart = 0;
     postgres::Lsn confirmed = 0;
     auto operator<=>(const Position&) const = default;
-    std::string text() const {
-      return format("restart_lsn {} and confirmed_flush_lsn {}", postgres::lsn_text(restart),
+    Phrase text() const {
+      return Phrase("restart_lsn {} and confirmed_flush_lsn {}", postgres::lsn_text(restart),
                     postgres::lsn_text(confirmed));
     }
   };
@@ -41,8 +41,8 @@ class SlotsKeepWal : public ServerCheck {
   };
 
   /// Empty unless a transaction that the slot must still send began before its restart_lsn.
-  std::string passed_transaction(const sim::TraceEvent& event, const std::string& name,
-                                 const Slot& slot, std::size_t newest) const {
+  Phrase passed_transaction(const sim::TraceEvent& event, const std::string& name, const Slot& slot,
+                            std::size_t newest) const {
     if (!slot.has_risen || slot.now.confirmed == 0 || event.node_name != servers().primary() ||
         !servers().server(event.node_name).slots.contains(name))
       return {};
@@ -51,13 +51,13 @@ class SlotsKeepWal : public ServerCheck {
          commit != commits.rend() && newest > 0 && commit->lsn >= slot.now.confirmed;
          ++commit, --newest) {
       if (!commit->changes->empty() && commit->changes->front().lsn < slot.now.restart)
-        return format("slot {} has {}, but commit {} began at {}", name, slot.now.text(),
+        return Phrase("slot {} has {}, but commit {} began at {}", name, slot.now.text(),
                       commit->commit, postgres::lsn_text(commit->changes->front().lsn));
     }
     return {};
   }
 
-  std::string fault_of(const sim::TraceEvent& event, std::map<std::string, Slot>& slots) {
+  Phrase fault_of(const sim::TraceEvent& event, std::map<std::string, Slot>& slots) {
     if (const auto* created = event.as<postgres::SlotCreated>()) {
       auto& slot = slots[created->slot];
       slot.now = {created->restart, created->confirmed};
@@ -71,7 +71,7 @@ class SlotsKeepWal : public ServerCheck {
       // A physical slot follows its standby, also backwards.
       if (before.confirmed != 0 &&
           (moved->restart < before.restart || moved->confirmed < before.confirmed))
-        return format("slot {} moves back from {}", moved->slot, before.text());
+        return Phrase("slot {} moves back from {}", moved->slot, before.text());
       if (moved->restart == before.restart) return {};
       slots[moved->slot].has_risen = true;
       return passed_transaction(event, moved->slot, slots[moved->slot], servers().commits().size());
@@ -84,12 +84,12 @@ class SlotsKeepWal : public ServerCheck {
       slot.now = {restored->restart, restored->confirmed};
       slot.has_risen = false;
       if (!restored->lost && !slot.stored.contains(slot.now))
-        return format("slot {} comes back with {}, which were never stored", restored->slot,
+        return Phrase("slot {} comes back with {}, which were never stored", restored->slot,
                       slot.now.text());
     } else if (const auto* started = event.as<postgres::StreamStarted>()) {
       const auto& now = slots[started->slot].now;
       if (started->from != std::max(started->requested, now.confirmed))
-        return format("slot {} with {} streams from {}", started->slot, now.text(),
+        return Phrase("slot {} with {} streams from {}", started->slot, now.text(),
                       postgres::lsn_text(started->from));
     } else if (event.as<postgres::WalRemoved>() != nullptr ||
                event.as<postgres::Started>() != nullptr) {
@@ -97,7 +97,7 @@ class SlotsKeepWal : public ServerCheck {
       for (const auto& [name, slot] : server.slots) {
         if (!slot.database.empty() && slot.stored_restart != 0 &&
             slot.stored_restart < server.removed)
-          return format("the WAL before {} is removed, but the stored restart_lsn of slot {} is {}",
+          return Phrase("the WAL before {} is removed, but the stored restart_lsn of slot {} is {}",
                         postgres::lsn_text(server.removed), name,
                         postgres::lsn_text(slot.stored_restart));
       }

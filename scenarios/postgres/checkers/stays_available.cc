@@ -9,6 +9,7 @@
 #include "scenarios/database/workloads/sql_workload.h"
 #include "scenarios/postgres/checkers/server_check.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -51,7 +52,7 @@ class StaysAvailable : public ServerCheck {
                server.down->fact == event.id) {
       findings.breach({"PG-WAL-7",
                        report::Harm::outage,
-                       format("{} stops, because {}", event.node_name, server.down->what),
+                       Phrase("{} stops, because {}", event.node_name, server.down->what),
                        {},
                        1,
                        {event.id}},
@@ -59,7 +60,7 @@ class StaysAvailable : public ServerCheck {
     } else if (server.stuck && server.stuck->fact == event.id) {
       findings.breach({"PG-INV-2",
                        report::Harm::divergence,
-                       format("standby {} cannot follow: {}", event.node_name, server.stuck->what),
+                       Phrase("standby {} cannot follow: {}", event.node_name, server.stuck->what),
                        {},
                        1,
                        {event.id}},
@@ -89,8 +90,8 @@ class StaysAvailable : public ServerCheck {
     const auto why = why_waiting(wait.names);
     findings.breach({"PG-REP-3",
                      report::Harm::outage,
-                     format("a commit waited {} or more for the synchronous standbys '{}'",
-                            to_text(long_wait), wait.names),
+                     Phrase("a commit waited {} or more for the synchronous standbys '{}'",
+                            long_wait, wait.names),
                      {},
                      1,
                      {wait.fact},
@@ -98,19 +99,22 @@ class StaysAvailable : public ServerCheck {
                     why.empty() ? Grant{} : Grant{&excuses::pg_synchronous_wait, why});
   }
 
-  std::string why_waiting(const std::string& names) const {
+  Phrase why_waiting(const std::string& names) const {
     if (logical_reader_ &&
         servers().has_quorum(names, [](const auto&) { return false; }, {*logical_reader_}))
-      return "a logical reader matches that name, and confirms only now and then";
-    if (!servers().can_have_quorum(names)) return "too few standbys of those names can follow";
+      return Phrase("a logical reader matches that name, and confirms only now and then");
+    if (!servers().can_have_quorum(names))
+      return Phrase("too few standbys of those names can follow");
     const auto is_prompt = [this](const std::string& standby) {
       const auto running = servers().member(standby).inspector.lock();
       return !running ||
              running->engine().settings().duration("recovery_min_apply_delay") < long_wait / 2;
     };
-    if (!servers().has_quorum(names, is_prompt)) return "recovery_min_apply_delay holds them back";
-    return !has_faulty_server_ ? ""
-                               : "they were down, slow or unreachable, and the wait has no timeout";
+    if (!servers().has_quorum(names, is_prompt))
+      return Phrase("recovery_min_apply_delay holds them back");
+    return !has_faulty_server_
+               ? ""
+               : Phrase("they were down, slow or unreachable, and the wait has no timeout");
   }
 
   void judge(const database::StatementFailed& failed, sim::EventId fact, Findings& findings) const {

@@ -6,7 +6,7 @@
 #include "models/postgres/storage/settings.h"
 #include "scenarios/postgres/checkers/server_check.h"
 #include "sim/base/contains.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -42,13 +42,13 @@ class StreamsAreExact : public ServerCheck {
       ++count_;
       if (const auto fault = fault_of(*sent, streams_[sent->slot]); !fault.empty())
         findings.violation("PG-INV-6",
-                           format("slot {} sends commit {} {}", sent->slot, sent->commit, fault));
+                           Phrase("slot {} sends commit {} {}", sent->slot, sent->commit, fault));
       streams_[sent->slot].next = sent->lsn + 1;
     }
   }
 
   void at_end(const Ending&, Findings& findings) override {
-    if (count_ > 0) findings.promise("PG-INV-6", format("{} transactions streamed", count_));
+    if (count_ > 0) findings.promise("PG-INV-6", Phrase("{} transactions streamed", count_));
   }
 
  private:
@@ -84,30 +84,31 @@ class StreamsAreExact : public ServerCheck {
   }
 
   /// Empty if the stream had to send just this.
-  std::string fault_of(const postgres::TransactionStreamed& sent, const Stream& stream) {
+  Phrase fault_of(const postgres::TransactionStreamed& sent, const Stream& stream) {
     const auto* commit = servers().find(sent.commit);
-    if (commit == nullptr || commit->lsn != sent.lsn) return "although it is not in the WAL";
-    if (commit->lsn < stream.next) return "although the stream is already past it";
+    if (commit == nullptr || commit->lsn != sent.lsn)
+      return Phrase("although it is not in the WAL");
+    if (commit->lsn < stream.next) return Phrase("although the stream is already past it");
     if (commit->end_lsn > servers().member(servers().primary()).flushed)
-      return "before it is flushed";
+      return Phrase("before it is flushed");
     for (const auto* earlier = commit;
          earlier != servers().commits().data() && (--earlier)->lsn >= stream.next;) {
       if (!published(*earlier, stream).empty())
-        return format("but has skipped commit {}", earlier->commit);
+        return Phrase("but has skipped commit {}", earlier->commit);
     }
     if (const auto running = stream.slot.failover ? servers().inspector() : nullptr) {
       const auto awaited =
           postgres::parse_name_list(running->setting("synchronized_standby_slots"));
       for (const auto& [name, standby] : servers().members()) {
         if (contains(awaited, standby.slot) && standby.reached.flushed < commit->end_lsn)
-          return format("before {} of synchronized_standby_slots has it", name);
+          return Phrase("before {} of synchronized_standby_slots has it", name);
       }
     }
     return fault_of_changes(sent, published(*commit, stream));
   }
 
-  std::string fault_of_changes(const postgres::TransactionStreamed& sent,
-                               const std::vector<const postgres::LoggedChange*>& expected) {
+  Phrase fault_of_changes(const postgres::TransactionStreamed& sent,
+                          const std::vector<const postgres::LoggedChange*>& expected) {
     auto& cells = cells_[sent.commit];
     std::ranges::sort(cells);
     std::size_t next = 0;
@@ -118,7 +119,7 @@ class StreamsAreExact : public ServerCheck {
                                                      : 't';
       if (op == 't' && message.kind != Kind::truncate) continue;
       if (next >= expected.size() || expected[next]->lsn != message.lsn || expected[next]->op != op)
-        return format("with a change at {} that is not its next published one",
+        return Phrase("with a change at {} that is not its next published one",
                       postgres::lsn_text(message.lsn));
       const auto& change = *expected[next];
       next += op == 't' ? message.truncated.size() : 1;
@@ -131,12 +132,12 @@ class StreamsAreExact : public ServerCheck {
                 : std::ranges::binary_search(
                       cells, digest_of_cell(change.key, column, message.new_row[at]));
         if (!is_right)
-          return format("with a wrong {} for key {} of {}", column, change.key, change.table);
+          return Phrase("with a wrong {} for key {} of {}", column, change.key, change.table);
       }
     }
     return next == expected.size()
                ? ""
-               : format("with {} of its {} published changes", next, expected.size());
+               : Phrase("with {} of its {} published changes", next, expected.size());
   }
 
   std::map<std::string, Stream> streams_;  // by slot

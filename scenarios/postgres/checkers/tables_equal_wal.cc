@@ -6,7 +6,7 @@
 #include "scenarios/database/excuses.h"
 #include "scenarios/postgres/checkers/server_check.h"
 #include "sim/base/cached_map.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -62,7 +62,7 @@ class TablesEqualWal : public ServerCheck {
   void at_end(const Ending&, Findings& findings) override {
     for (const auto& [name, member] : servers().members()) compare(name, findings);
     findings.promise("PG-INV-2",
-                     format("{}: {} rows compared with a replay", servers().primary(), compared_));
+                     Phrase("{}: {} rows compared with a replay", servers().primary(), compared_));
   }
 
  private:
@@ -104,7 +104,7 @@ class TablesEqualWal : public ServerCheck {
       findings.breach(
           {"PG-INV-3",
            report::Harm::divergence,
-           format("a change of {} does not start from the row's last committed version", name),
+           Phrase("a change of {} does not start from the row's last committed version", name),
            {},
            1,
            {fact}},
@@ -144,7 +144,7 @@ class TablesEqualWal : public ServerCheck {
       if (!key) continue;
       findings.breach({"PG-INV-2",
                        report::Harm::divergence,
-                       format("{} on {} differs from a replay of the commits up to {}, at key {}",
+                       Phrase("{} on {} differs from a replay of the commits up to {}, at key {}",
                               name, node, last, *key),
                        {report::table_scope(name)}},
                       excuse_for(node));

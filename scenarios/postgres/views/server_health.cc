@@ -6,7 +6,7 @@
 #include "scenarios/database/excuses.h"
 #include "sim/base/ascii.h"
 #include "sim/base/contains.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -86,17 +86,17 @@ void ServerHealth::on_disk_full(const sim::TraceEvent& event, Server& own) {
   const auto room = own.disk_size - 2 * settings.number("wal_segment_size");
   const auto wal = running->wal();
   if (wal.end - wal.oldest < room) return;  // an injected fault, which will end
-  own.down = {"its disk is full of WAL", {}, event.id};
+  own.down = {Phrase("its disk is full of WAL"), {}, event.id};
   auto oldest = std::min(own.earlier_checkpoint, own.checkpoint - settings.number("wal_keep_size"));
   if (wal.end - oldest >= room)
-    own.down->grant = {&excuses::pg_small_disk, "no checkpoint could remove it in time"};
+    own.down->grant = {&excuses::pg_small_disk, Phrase("no checkpoint could remove it in time")};
   for (const auto& [name, slot] : own.slots) {
     const auto kept = wal.end - slot.stored_restart;
     if (slot.stored_restart == 0 || slot.stored_restart >= oldest || kept < room) continue;
     oldest = slot.stored_restart;
     own.down->grant = {
         &excuses::pg_slot_fills_disk,
-        format("slot {} keeps {} kB, from {} on", name, kept / 1024, postgres::lsn_text(oldest))};
+        Phrase("slot {} keeps {} kB, from {} on", name, kept / 1024, postgres::lsn_text(oldest))};
   }
 }
 
@@ -105,7 +105,7 @@ Grant ServerHealth::why_stuck(std::string_view standby, const postgres::StandbyS
   if (fact.sqlstate == "58P01" && follower.flushed < server(primary()).removed)
     return {&excuses::pg_removed_wal};
   if (fork_ != 0 && std::max(follower.reached.written, follower.reached.flushed) > fork_)
-    return {&excuses::pg_diverged_standby, "it needs pg_rewind", {promotion()}};
+    return {&excuses::pg_diverged_standby, Phrase("it needs pg_rewind"), {promotion()}};
   return damage();
 }
 

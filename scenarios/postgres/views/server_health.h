@@ -9,6 +9,7 @@
 
 #include "models/cluster.h"
 #include "scenarios/database/views/postgres_state.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -23,7 +24,7 @@ class ServerHealth : public ledger::PostgresState {
     bool failover = false;
   };
   struct Trouble {
-    std::string what;
+    Phrase what;
     Grant grant;
     sim::EventId fact;
   };

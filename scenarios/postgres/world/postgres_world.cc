@@ -5,6 +5,7 @@
 #include "scenarios/common/operator_plan.h"
 #include "scenarios/database/excuses.h"
 #include "scenarios/postgres/views/server_health.h"
+#include "sim/base/phrase.h"
 #include "sim/injector.h"
 #include "sim/simulation.h"
 
@@ -70,16 +71,16 @@ std::vector<Pending> pending_of_servers(const ServerHealth& group) {
     if (member.is_replaced || server.stuck) continue;  // a checker has reported it
     const auto running = member.inspector.lock();
     if (!running) {
-      pending.push_back({name + " is down", "PG-WAL-6", server.down ? server.down->what : "",
-                         "postgres-start", name});
+      pending.push_back({Phrase("{} is down", name), "PG-WAL-6",
+                         server.down ? server.down->what : "", "postgres-start", name});
     } else if (name == group.primary()) {
       if (group.waiting_commits() > 0)
-        pending.push_back({format("commits on {} wait for synchronous standbys", name), "PG-REP-3",
+        pending.push_back({Phrase("commits on {} wait for synchronous standbys", name), "PG-REP-3",
                            "", "postgres-commit", name});
     } else if (const auto lag =
                    primary ? primary->last_commit().value() - running->last_commit().value() : 0;
                lag > 0) {
-      pending.push_back({format("standby {} is behind {}", name, group.primary()), "PG-INV-2", "",
+      pending.push_back({Phrase("standby {} is behind {}", name, group.primary()), "PG-INV-2", "",
                          "postgres-standby", name, lag});
     }
   }
@@ -90,11 +91,11 @@ Grant why_never(const Pending& work, const ServerHealth& group) {
   if (const auto& down = group.server(work.subject).down; down && down->grant) return down->grant;
   if (work.kind == "postgres-commit" &&
       !group.can_have_quorum(group.inspector()->setting("synchronous_standby_names")))
-    return {&excuses::pg_synchronous_wait, "too few standbys of those names can follow"};
+    return {&excuses::pg_synchronous_wait, Phrase("too few standbys of those names can follow")};
   const auto& slot = group.member(work.subject).slot;
   if (work.kind == "postgres-standby" && !slot.empty() &&
       !group.server(group.primary()).slots.contains(slot))
-    return {&excuses::pg_removed_wal, format("{} has no slot {}", group.primary(), slot)};
+    return {&excuses::pg_removed_wal, Phrase("{} has no slot {}", group.primary(), slot)};
   return group.damage();
 }
 
@@ -187,7 +188,7 @@ std::vector<Pending> PostgresWorld::warm_up() {
       for (const auto& [slot, state] : group->server(group->primary()).slots) {
         if (state.failover && !group->server(name).slots.contains(slot))
           missing.push_back(
-              {format("the failover slot {} is not synchronized to {}", slot, name), "PG-REP-6"});
+              {Phrase("the failover slot {} is not synchronized to {}", slot, name), "PG-REP-6"});
       }
     }
   }
@@ -210,7 +211,7 @@ std::vector<DeadEnd> PostgresWorld::dead_ends_of(const std::vector<Pending>& dep
       DeadEnd cause{work.line, std::string(grant.excuse->clause), grant.why, false, grant.excuse};
       all.push_back(cause.about(work));
       if (work.subject != group->primary()) continue;
-      cause.why = format("{}: {}", work.line, grant.why);
+      cause.why = Phrase("{}: {}", work.line, grant.why);
       for (const auto& each : dependent) all.push_back(cause.about(each));
     }
   }

@@ -101,7 +101,7 @@ class Script {
   /// Ends the run, and gives the excuses of its anomalies.
   std::string found(std::vector<std::string> pending = {}) {
     add(PhaseBegan{"healing"}).wait(75s);
-    checker_->at_end({now_, true, std::move(pending)}, findings_);
+    checker_->at_end({now_, true, verbatim(pending)}, findings_);
     EXPECT_TRUE(findings_.violations().empty());
     std::string names;
     for (const auto& anomaly : findings_.anomalies()) names += anomaly.excuse;

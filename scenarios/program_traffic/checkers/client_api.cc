@@ -8,6 +8,7 @@
 #include "scenarios/program_traffic/views/driver_history.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/suggestion.h"
 #include "sim/base/text.h"
 #include "sim/trace/shared_view.h"
@@ -39,12 +40,11 @@ class ClientApi : public Checker {
     for (auto problem : history_->unfinished()) {
       if (!had_time)
         return findings.doubt(report::DoubtKind::not_checked,
-                              "the clients had no time to recover: " + problem.message);
-      problem.message =
-          format("{} after healing, {}", to_text(expected_.recovery), problem.message);
+                              Phrase("the clients had no time to recover: {}", problem.message));
+      problem.message = Phrase("{} after healing, {}", expected_.recovery, problem.message);
       if (problem.progressed && ending.now - *problem.progressed < expected_.recovery / 3) {
         findings.doubt(report::DoubtKind::not_checked,
-                       problem.message + ", and is still catching up");
+                       Phrase("{}, and is still catching up", problem.message));
       } else {
         judge(problem, findings);
       }
@@ -52,10 +52,11 @@ class ClientApi : public Checker {
     const auto sends = history_->sends().acknowledged();
     const auto reads = history_->reads().delivered();
     if (sends + reads == 0)
-      return findings.unknown("no driver reported an acknowledged or a consumed record");
-    findings.promise(
-        "", format("{} acknowledged and {} consumed records checked{}", sends, reads,
-                   expected_.ignored.empty() ? "" : ", except for " + joined(expected_.ignored)));
+      return findings.unknown(Phrase("no driver reported an acknowledged or a consumed record"));
+    findings.promise("", Phrase("{} acknowledged and {} consumed records checked{}", sends, reads,
+                                expected_.ignored.empty()
+                                    ? ""
+                                    : Phrase(", except for {}", joined(expected_.ignored))));
   }
 
  private:
@@ -69,11 +70,12 @@ class ClientApi : public Checker {
         (problem.waited >= expected_.timeout || !history_->were_all_errors_retriable()))
       return;
     if (!reported_.emplace(problem.rule, problem.follows_sequence_gap).second) return;
-    const auto message = format("{}: {}", name, problem.message);
+    const auto message = Phrase("{}: {}", name, problem.message);
     if (!problem.follows_sequence_gap) return findings.violation(clause, message, problem.facts);
-    const std::string why = "a leader with no state for the producer accepted a later batch first";
+    const Phrase why =
+        Phrase("a leader with no state for the producer accepted a later batch first");
     if (problem.rule != duplicate && problem.rule != order)
-      return findings.doubt(report::DoubtKind::not_checked, format("{}; {}", message, why));
+      return findings.doubt(report::DoubtKind::not_checked, Phrase("{}; {}", message, why));
     const auto harm = problem.rule == order ? report::Harm::reordering : report::Harm::duplicates;
     findings.breach({clause, harm, message, {}, 1, problem.facts},
                     {&excuses::unknown_producer, why});

@@ -11,6 +11,7 @@
 #include "scenarios/program_traffic/checkers/checkers.h"
 #include "scenarios/program_traffic/excuses.h"
 #include "scenarios/program_traffic/facts.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::traffic {
 namespace {
@@ -38,7 +39,7 @@ class ConnectionLeaks : public SelectiveChecker {
       report_finding(findings, excuses::program_connection_leak,
                      {{},
                       report::Harm::outage,
-                      format("{} kept opening connections to {}, and {} are still open", ends.first,
+                      Phrase("{} kept opening connections to {}, and {} are still open", ends.first,
                              ends.second, open.size()),
                       {},
                       1,

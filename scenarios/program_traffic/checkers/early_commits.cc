@@ -16,6 +16,7 @@
 #include "scenarios/program_traffic/facts.h"
 #include "scenarios/user_programs/facts.h"
 #include "scenarios/user_programs/workloads/http_request.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario::traffic {
@@ -66,7 +67,7 @@ class EarlyCommits : public Checker {
             findings, excuses::program_early_commit,
             {{},
              report::Harm::loss,
-             format("{} committed offset {} of {} and {} before it wrote anything for offset {}, "
+             Phrase("{} committed offset {} of {} and {} before it wrote anything for offset {}, "
                     "which was never fetched again",
                     process.machine, end, partition, process.ending, records.first),
              {report::topic_scope(topic_of(partition)), report::group_scope(records.group)},

@@ -7,7 +7,7 @@
 #include "scenarios/program_traffic/checkers/checkers.h"
 #include "scenarios/program_traffic/excuses.h"
 #include "scenarios/program_traffic/views/consumer_lag.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::traffic {
 namespace {
@@ -26,11 +26,11 @@ class LastingLag : public Checker {
       const bool is_running = std::ranges::any_of(processes_->all(), [&lag](const Process& each) {
         return each.program == lag.program && each.is_running();
       });
-      Breach breach{
-          {},
-          report::Harm::outage,
-          format("{} and {}", lag.line(), is_running ? "makes no progress" : "no longer runs"),
-          {report::topic_scope(topic_of(lag.partition))}};
+      Breach breach{{},
+                    report::Harm::outage,
+                    Phrase("{} and {}", lag.line(),
+                           is_running ? Phrase("makes no progress") : Phrase("no longer runs")),
+                    {report::topic_scope(topic_of(lag.partition))}};
       if (!lag.group.empty()) breach.scopes.push_back(report::group_scope(lag.group));
       report_finding(findings, excuses::program_lasting_lag, std::move(breach));
     }

@@ -23,6 +23,7 @@
 #include "scenarios/user_programs/facts.h"
 #include "scenarios/user_programs/workloads/http_request.h"
 #include "sim/base/ascii.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario::traffic {
@@ -81,9 +82,9 @@ class LostSends : public Checker {
       if (complete.contains(topic)) continue;
       const auto message =
           send.has_acks_0
-              ? format("no broker stored a record that {} sent to {} with acks=0", process.machine,
+              ? Phrase("no broker stored a record that {} sent to {} with acks=0", process.machine,
                        topic)
-              : format("{} committed its input, but no broker stored a record that it sent to {}{}",
+              : Phrase("{} committed its input, but no broker stored a record that it sent to {}{}",
                        process.machine, topic,
                        send.error.empty() ? "" : format(" ({})", send.error));
       report_finding(

@@ -12,6 +12,7 @@
 #include "scenarios/program_traffic/checkers/checkers.h"
 #include "scenarios/program_traffic/excuses.h"
 #include "scenarios/program_traffic/facts.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario::traffic {
@@ -62,7 +63,7 @@ class OpenTransactions : public Checker {
     report_finding(findings, excuses::program_open_transaction,
                    {{},
                     report::Harm::outage,
-                    format("{} left a transaction of {} open for a minute or more, which blocks "
+                    Phrase("{} left a transaction of {} open for a minute or more, which blocks "
                            "read_committed consumers of {}",
                            process.machine, id, writer.topic),
                     {report::topic_scope(writer.topic)},

@@ -12,6 +12,7 @@
 #include "scenarios/program_traffic/excuses.h"
 #include "scenarios/program_traffic/facts.h"
 #include "scenarios/user_programs/facts.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario::traffic {
@@ -59,7 +60,7 @@ class RebalanceStorms : public Checker {
       report_finding(findings, excuses::program_rebalance_storm,
                      {{},
                       report::Harm::outage,
-                      format("group {} of program {} rebalanced {} times without a fault, a "
+                      Phrase("group {} of program {} rebalanced {} times without a fault, a "
                              "restart or an additional member; "
                              "processing may take longer than max.poll.interval.ms",
                              name, group.program, storm),

@@ -18,6 +18,7 @@
 #include "scenarios/program_traffic/checkers/checkers.h"
 #include "scenarios/program_traffic/excuses.h"
 #include "scenarios/program_traffic/facts.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario::traffic {
@@ -100,7 +101,7 @@ class ZombieWrites : public Checker {
           batch != nullptr ? topic_of(batch->partition) : std::string(event.node_name);
       Breach breach{{},
                     report::Harm::duplicates,
-                    format("{} wrote to {} after it was removed from group {} and another member "
+                    Phrase("{} wrote to {} after it was removed from group {} and another member "
                            "had committed its records of {}",
                            writer.machine, target, key.second, member.lost_partition),
                     {report::group_scope(key.second)},

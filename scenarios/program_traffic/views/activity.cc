@@ -6,7 +6,7 @@
 #include "scenarios/program_traffic/facts.h"
 #include "scenarios/user_programs/facts.h"
 #include "scenarios/user_programs/workloads/http_request.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::traffic {
@@ -41,13 +41,13 @@ void Activity::on_traffic(const Process& process, const sim::TraceEvent& event) 
   if (event.as<ProgramStarted>() != nullptr || exited != nullptr) {
     if (exited != nullptr && exited->code == 0 && !exited->was_stopped)
       succeeded_.insert(process.machine);
-    const auto link = "program " + process.program;
+    const auto link = Phrase("program {}", process.program);
     failures_.start(link, process.machine);
     if (exited != nullptr && exited->code != 0 && !exited->was_stopped)
       failures_.set_error(
           link, process.machine, report::LinkState::failed,
-          format("exit code {}{}{}", exited->code,
-                 exited->last_line.empty() ? "" : "; it printed: ", exited->last_line),
+          Phrase("exit code {}{}{}", exited->code,
+                 exited->last_line.empty() ? "" : Phrase("; it printed: "), exited->last_line),
           event);
     state = {};
     latest_ = event.at;

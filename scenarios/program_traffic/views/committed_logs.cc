@@ -7,7 +7,7 @@
 #include "models/protocol/wire/record_batch.h"
 #include "models/protocol/wire/transaction_marker.h"
 #include "scenarios/kafka/views/topic_identity.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::traffic {
 namespace {
@@ -33,15 +33,17 @@ CommittedLogs::Changes CommittedLogs::on_fact(const sim::TraceEvent& event) {
     if (leads->epoch < partition.epoch) return {};
     partition.epoch = leads->epoch;
     if (leads->epoch_start < partition.end)
-      damage_ = format("a leader of {} lost committed records", leads->partition);
+      damage_ = Phrase("a leader of {} lost committed records", leads->partition);
     return advance(leads->partition, leads->leader, leads->high_watermark, event.at);
   }
   if (const auto* moved = event.as<kafka::LogStartMoved>()) {
-    if (logs_.contains(moved->partition)) damage_ = "records were deleted from " + moved->partition;
+    if (logs_.contains(moved->partition))
+      damage_ = Phrase("records were deleted from {}", moved->partition);
   } else if (const auto* cleaned = event.as<kafka::LogCleaned>()) {
-    if (logs_.contains(cleaned->partition)) damage_ = cleaned->partition + " was compacted";
+    if (logs_.contains(cleaned->partition))
+      damage_ = Phrase("{} was compacted", cleaned->partition);
   } else if (const auto deleted = TopicIncarnation::deleting_at(event)) {
-    damage_ = format("topic {} was deleted", deleted->name());
+    damage_ = Phrase("topic {} was deleted", deleted->name());
   }
   return {};
 }

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "models/broker/storage_facts.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/trace.h"
 
 namespace logquake::scenario::traffic {
@@ -42,7 +43,7 @@ class CommittedLogs {
   /// The first at or after `offset` that is not aborted, or null.
   const LoggedRecord* next(const std::string& partition, std::int64_t offset) const;
   /// Why the brokers no longer have all these records; empty if they do.
-  const std::string& damage() const { return damage_; }
+  const Phrase& damage() const { return damage_; }
 
  private:
   struct Batch {
@@ -62,7 +63,7 @@ class CommittedLogs {
 
   std::map<std::string, Partition> partitions_;
   std::map<std::string, Log> logs_;
-  std::string damage_;
+  Phrase damage_;
 };
 
 }  // namespace logquake::scenario::traffic

@@ -6,12 +6,13 @@
 #include "scenarios/kafka/views/topic_identity.h"
 #include "scenarios/program_traffic/facts.h"
 #include "scenarios/user_programs/workloads/start_up_facts.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::traffic {
 
-std::string Lag::line() const {
-  return format("program {}{} is at offset {} of {} in {} (consumer lag {})", program,
-                group.empty() ? "" : format(" (group {})", group), offset, end, partition,
+Phrase Lag::line() const {
+  return Phrase("program {}{} is at offset {} of {} in {} (consumer lag {})", program,
+                group.empty() ? "" : Phrase(" (group {})", group), offset, end, partition,
                 end - offset);
 }
 
@@ -96,11 +97,12 @@ std::vector<Lag> ConsumerLag::behind(Instant until, const MissingOutputs& output
 }
 
 // Clients prefetch, so a hung handler looks like one that commits in batches, until its client gives up.
-std::string ConsumerLag::why_stuck(const Lag& lag) const {
+Phrase ConsumerLag::why_stuck(const Lag& lag) const {
   constexpr Duration rejoin = 20s;  // chosen: a consumer that polls is back much sooner
   if (const auto empty = empty_since_.find(lag.group);
       empty != empty_since_.end() && now_ - empty->second > rejoin)
-    return "it has left its group, as a consumer does that stops polling for max.poll.interval.ms";
+    return Phrase(
+        "it has left its group, as a consumer does that stops polling for max.poll.interval.ms");
   return {};
 }
 

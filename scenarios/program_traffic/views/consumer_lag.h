@@ -12,6 +12,7 @@
 #include "scenarios/kafka/views/cluster_view.h"
 #include "scenarios/platform/views/awaited_outputs.h"
 #include "scenarios/platform/views/processes.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario::traffic {
@@ -24,7 +25,7 @@ struct Lag {
   std::int64_t end = 0;
 
   bool operator==(const Lag&) const = default;
-  std::string line() const;
+  Phrase line() const;
 };
 
 /// Share it with SharedView.
@@ -39,7 +40,7 @@ class ConsumerLag {
   std::vector<Lag> behind(Instant until, const MissingOutputs& outputs) const;
 
   /// Why the program cannot be merely late with its commit; empty if it can.
-  std::string why_stuck(const Lag& lag) const;
+  Phrase why_stuck(const Lag& lag) const;
 
  private:
   struct Subscription {

@@ -4,6 +4,7 @@
 #include "models/broker/request_faults.h"
 #include "scenarios/program_traffic/facts.h"
 #include "scenarios/user_programs/facts.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::traffic {
 
@@ -26,7 +27,8 @@ void DriverHistory::on_fact(const sim::TraceEvent& event) {
     const auto error = injected->error;
     were_all_errors_retriable_ &=
         error == none || error == concurrent_transactions || is_retriable(error);
-    if (error == offset_out_of_range) doubt_ = "an injected OFFSET_OUT_OF_RANGE resets positions";
+    if (error == offset_out_of_range)
+      doubt_ = Phrase("an injected OFFSET_OUT_OF_RANGE resets positions");
   } else if (const auto* phase = event.as<PhaseBegan>()) {
     if (phase->phase == "healing") healed_at_ = event.at;
   }
@@ -41,8 +43,8 @@ void DriverHistory::on_line(const std::string& line, const sim::TraceEvent& even
     if (sends_.on_report(*report, logs_, problems_) && reads_.on_report(*report, logs_, problems_))
       return;
   }
-  doubt_ = format("{} printed a report that {}: \"{}\"", event.node_name,
-                  report ? "does not fit its earlier ones" : "is malformed", line);
+  doubt_ = Phrase("{} printed a report that {}: \"{}\"", event.node_name,
+                  report ? Phrase("does not fit its earlier ones") : Phrase("is malformed"), line);
 }
 
 ClientProblems DriverHistory::unfinished() const {

@@ -6,6 +6,7 @@
 
 #include "scenarios/program_traffic/views/driver_reads.h"
 #include "scenarios/program_traffic/views/driver_sends.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::traffic {
 
@@ -18,7 +19,7 @@ class DriverHistory {
   /// Work from before healing that is not done yet.
   ClientProblems unfinished() const;
   /// Why the library cannot be judged any more; empty if it can.
-  const std::string& doubt() const { return doubt_; }
+  const Phrase& doubt() const { return doubt_; }
   bool were_all_errors_retriable() const { return were_all_errors_retriable_; }
   std::optional<Instant> healed_at() const { return healed_at_; }
   const DriverSends& sends() const { return sends_; }
@@ -31,7 +32,7 @@ class DriverHistory {
   DriverSends sends_;
   DriverReads reads_;
   ClientProblems problems_;
-  std::string doubt_;
+  Phrase doubt_;
   std::optional<Instant> healed_at_;
   bool were_all_errors_retriable_ = true;
 };

@@ -7,7 +7,7 @@
 #include "scenarios/kafka/views/topic_identity.h"
 #include "scenarios/program_traffic/facts.h"
 #include "sim/base/contains.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::traffic {
 
@@ -42,7 +42,7 @@ bool DriverReads::on_report(const DriverReport& report, const CommittedLogs& log
   } else if (!shared.ever_committed.contains(report.offset)) {
     problems.push_back(
         {ClientRule::commit,
-         format("{} was told that offset {} of {} is committed, but no coordinator stored it",
+         Phrase("{} was told that offset {} of {} is committed, but no coordinator stored it",
                 report.machine, report.offset, report.partition)});
   }
   return true;
@@ -50,29 +50,30 @@ bool DriverReads::on_report(const DriverReport& report, const CommittedLogs& log
 
 void DriverReads::judge_record(const DriverReport& report, const Position& position,
                                const CommittedLogs& logs, ClientProblems& problems) {
-  const auto add = [&](ClientRule rule, const std::string& why) {
-    problems.push_back({rule, format("{} got offset {} of {}{}", report.machine, report.offset,
+  const auto add = [&](ClientRule rule, const Phrase& why) {
+    problems.push_back({rule, Phrase("{} got offset {} of {}{}", report.machine, report.offset,
                                      report.partition, why)});
     if (position.fact != sim::EventId{}) problems.back().facts = {position.fact};
   };
   const auto* logged = logs.find(report.partition, report.offset);
   if (logged == nullptr || logged->id != report.id)
     return add(ClientRule::read,
-               format(" as record {}, which the log does not have there", report.id));
+               Phrase(" as record {}, which the log does not have there", report.id));
   if (logged->state != LoggedRecord::State::visible)
-    return add(ClientRule::read, ", whose transaction is not committed");
-  if (!position.is_assigned) return add(ClientRule::read, ", which is not assigned to it");
+    return add(ClientRule::read, Phrase(", whose transaction is not committed"));
+  if (!position.is_assigned) return add(ClientRule::read, Phrase(", which is not assigned to it"));
   if (position.starts.contains(no_commit)) return;
 
   auto allowed = position.starts;
   if (position.next) allowed.insert(*position.next);
-  const auto* when = position.starts.empty() ? "without a rebalance" : "after a rebalance";
+  const Phrase when =
+      position.starts.empty() ? Phrase("without a rebalance") : Phrase("after a rebalance");
   if (report.offset < *allowed.begin())
     return add(ClientRule::rewind,
-               format(": it went back from position {} {}", *allowed.begin(), when));
+               Phrase(": it went back from position {} {}", *allowed.begin(), when));
   if (const auto* due = logs.next(report.partition, *allowed.rbegin());
       due != nullptr && due->offset < report.offset)
-    add(ClientRule::skip, format(": it skipped the records from offset {} {}", due->offset, when));
+    add(ClientRule::skip, Phrase(": it skipped the records from offset {} {}", due->offset, when));
 }
 
 void DriverReads::on_fact(const sim::TraceEvent& event) {
@@ -123,9 +124,9 @@ void DriverReads::add_unfinished(Instant healed, const CommittedLogs& logs,
         const bool is_passed = shared.committed > record.offset;
         problems.push_back(
             {is_passed ? ClientRule::skip : ClientRule::progress,
-             format("group {} has not {} offset {} of {}{}", name, copies ? "copied" : "been given",
-                    record.offset, partition,
-                    is_passed ? format(", but has committed offset {}", shared.committed) : ""),
+             Phrase("group {} has not {} offset {} of {}{}", name,
+                    copies ? "copied" : Phrase("been given"), record.offset, partition,
+                    is_passed ? Phrase(", but has committed offset {}", shared.committed) : ""),
              {record.fact}});
         if (!is_passed) problems.back().progressed = group.progressed;
         break;

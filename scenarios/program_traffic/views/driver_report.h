@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/base/phrase.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario::traffic {
@@ -67,7 +68,7 @@ enum class ClientRule : std::uint8_t {
 
 struct ClientProblem {
   ClientRule rule{};
-  std::string message{};
+  Phrase message{};
   std::vector<sim::EventId> facts{};
   bool follows_sequence_gap = false;    // the broker caused it (K-LOG-43)
   Duration waited{};                    // of an error: how long the library had been trying

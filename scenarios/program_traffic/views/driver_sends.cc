@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::traffic {
 
@@ -63,7 +63,7 @@ bool DriverSends::on_result(const DriverReport& report, const CommittedLogs& log
     // An abort fails the transaction's sends.
     if (was_awaited && !send.transaction && !send.may_fail)
       problems.push_back({ClientRule::send_error,
-                          format("a send of {} failed after only retriable faults: {}",
+                          Phrase("a send of {} failed after only retriable faults: {}",
                                  report.machine, report.text),
                           {send.call.fact},
                           false,
@@ -76,14 +76,14 @@ bool DriverSends::on_result(const DriverReport& report, const CommittedLogs& log
   const auto* there = logs.find(report.partition, report.offset);
   if (send.stored == nullptr) {
     problems.push_back({ClientRule::lost,
-                        format("{} was told that record {} is stored, but {} does not have it",
+                        Phrase("{} was told that record {} is stored, but {} does not have it",
                                report.machine, report.id, report.partition),
                         {send.call.fact},
                         send.follows_sequence_gap});
   } else if (report.offset >= 0 && (there == nullptr || there->id != report.id)) {
     problems.push_back(
         {ClientRule::lost,
-         format("{} was told that record {} is at offset {} of {}, but it is at offset {} of {}",
+         Phrase("{} was told that record {} is at offset {} of {}, but it is at offset {} of {}",
                 report.machine, report.id, report.offset, report.partition, send.stored->offset,
                 send.stored->partition),
          {send.call.fact, send.stored->fact},
@@ -100,7 +100,7 @@ void DriverSends::on_flush(const DriverReport& report, ClientProblems& problems)
     if (send.stored != nullptr || (closes && send.transaction)) continue;
     problems.push_back(
         {ClientRule::flush,
-         format("{} returned on {}, but record {} was neither stored nor reported as failed",
+         Phrase("{} returned on {}, but record {} was neither stored nor reported as failed",
                 closes ? "close" : "flush", report.machine, id),
          {send.call.fact}});
     break;
@@ -119,7 +119,7 @@ void DriverSends::on_fatal(const DriverReport& report, ClientProblems& problems)
   }
   if (!is_allowed)
     problems.push_back({ClientRule::fatal_error,
-                        format("{} got a fatal error after only retriable faults: {}",
+                        Phrase("{} got a fatal error after only retriable faults: {}",
                                report.machine, report.text),
                         {},
                         false,
@@ -152,7 +152,7 @@ void DriverSends::on_visible(Send& send, const LoggedRecord& record, ClientProbl
   if (send.stored != &record)
     return problems.push_back(
         {ClientRule::duplicate,
-         format("{} sent record {} once, but it is at offset {} and again at offset {} of {}",
+         Phrase("{} sent record {} once, but it is at offset {} and again at offset {} of {}",
                 send.call.machine, record.id, send.stored->offset, record.offset, record.partition),
          {send.stored->fact, record.fact},
          send.follows_sequence_gap});
@@ -162,7 +162,7 @@ void DriverSends::on_visible(Send& send, const LoggedRecord& record, ClientProbl
     latest = record.id;
   } else if (!send.has_failed) {
     problems.push_back({ClientRule::order,
-                        format("{} sent record {} before {}, but {} has them at offsets {} and {}",
+                        Phrase("{} sent record {} before {}, but {} has them at offsets {} and {}",
                                send.call.machine, record.id, latest, record.partition,
                                record.offset, other.stored->offset),
                         {other.stored->fact, record.fact},
@@ -174,7 +174,7 @@ void DriverSends::on_visible(Send& send, const LoggedRecord& record, ClientProbl
       copies_.try_emplace({send.call.partition, send.call.offset}, &record);
   if (!is_new && send.transaction)
     problems.push_back({ClientRule::transaction,
-                        format("offset {} of {} has two committed copies, {} and {}",
+                        Phrase("offset {} of {} has two committed copies, {} and {}",
                                send.call.offset, send.call.partition, first->second->id, record.id),
                         {first->second->fact, record.fact}});
 }
@@ -185,16 +185,18 @@ void DriverSends::judge_outcome(const Send& send, ClientProblems& problems) {
   const auto told = send.transaction->state;
   const auto state = send.stored != nullptr ? send.stored->state : LoggedRecord::State::aborted;
   if (told == Verb::committed && state == LoggedRecord::State::aborted)
-    problems.push_back({ClientRule::transaction,
-                        format("{} was told that its transaction is committed, but record {} {}",
-                               send.call.machine, send.call.id,
-                               send.stored != nullptr ? "is aborted" : "is not stored"),
-                        {send.call.fact}});
+    problems.push_back(
+        {ClientRule::transaction,
+         Phrase("{} was told that its transaction is committed, but record {} {}",
+                send.call.machine, send.call.id,
+                send.stored != nullptr ? Phrase("is aborted") : Phrase("is not stored")),
+         {send.call.fact}});
   if ((told == Verb::begin || told == Verb::aborted) && state == LoggedRecord::State::visible)
     problems.push_back(
         {ClientRule::transaction,
-         format("record {} is committed, but {} {} its transaction", send.call.id,
-                send.call.machine, told == Verb::begin ? "has not asked to commit" : "has aborted"),
+         Phrase("record {} is committed, but {} {} its transaction", send.call.id,
+                send.call.machine,
+                told == Verb::begin ? Phrase("has not asked to commit") : Phrase("has aborted")),
          {send.call.fact}});
 }
 
@@ -205,15 +207,15 @@ void DriverSends::add_unfinished(Instant healed, ClientProblems& problems) const
       const auto& send = sends_.at(id);
       if (send.call.at > healed && producer.last_success > healed) continue;
       problem.follows_sequence_gap |= send.follows_sequence_gap;
-      problem.message = format("{} has no result for record {}", machine, id);
+      problem.message = Phrase("{} has no result for record {}", machine, id);
       problem.facts = {send.call.fact};
     }
     // A copier rests when its input does. Any other producer sends until it is closed.
     if (problem.message.empty() && producer.first_send && producer.last_success <= healed &&
         !is_copier(machine))
-      problem.message = format("no new send of {} has succeeded", machine);
+      problem.message = Phrase("no new send of {} has succeeded", machine);
     if (problem.message.empty() && producer.transaction && producer.transaction->began <= healed)
-      problem.message = format("{} has not ended its transaction", machine);
+      problem.message = Phrase("{} has not ended its transaction", machine);
     if (!problem.message.empty()) problems.push_back(std::move(problem));
   }
 }

@@ -9,6 +9,7 @@
 #include "scenarios/program_traffic/views/activity.h"
 #include "scenarios/program_traffic/views/driver_history.h"
 #include "scenarios/program_traffic/views/seen_clients.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::traffic {
 namespace {
@@ -65,18 +66,18 @@ class TrafficWorld : public World {
     return lines;
   }
 
-  std::vector<std::string> idle() const override {
-    std::vector<std::string> lines;
+  std::vector<Phrase> idle() const override {
+    std::vector<Phrase> lines;
     if (!has_servers_) return lines;
     for (const auto& program : programs_) {
       if (has_worked(program) || needs_no_data(program)) continue;
-      lines.push_back(format(
+      lines.push_back(Phrase(
           "program {} {}{}", program.name,
           activity_->has_connected(program.name)
               ? "read and wrote no record and no row after its start-up"
               : "never connected to a broker or a database",
           is_finished_job(program)
-              ? format(
+              ? Phrase(
                     "; to test an admin job, expect a line of its `output`, with program = \"{}\"",
                     program.name)
               : ""));
@@ -103,7 +104,7 @@ class TrafficWorld : public World {
 
   report::LinkStatus status_of(const ProgramPlan& program, const std::vector<Lag>& lags) const {
     using enum report::LinkState;
-    auto status = activity_->failures().status("program " + program.name);
+    auto status = activity_->failures().status(Phrase("program {}", program.name));
     // One that has never worked may only lack a library, and a job may end with an error.
     status.needs_backlog = true;
     const auto lag = std::ranges::find(lags, program.name, &Lag::program);
@@ -115,8 +116,8 @@ class TrafficWorld : public World {
     if (status.state == working || (status.state == retrying && !stuck.empty()))
       status = {.link = status.link,
                 .state = waiting,
-                .error = format("it is at offset {} of {} in {}{}{}", lag->offset, lag->end,
-                                lag->partition, stuck.empty() ? "" : ", and ", stuck),
+                .error = Phrase("it is at offset {} of {} in {}{}{}", lag->offset, lag->end,
+                                lag->partition, stuck.empty() ? "" : Phrase(", and "), stuck),
                 .waits_forever = !stuck.empty()};
     status.has_backlog = true;
     return status;

@@ -9,7 +9,7 @@
 #include "harness/scenario/grants.h"
 #include "scenarios/queue/checkers/checkers.h"
 #include "scenarios/queue/excuses.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -48,7 +48,7 @@ class ConfirmedMessagesSurvive : public Checker {
   void at_end(const Ending& /*ending*/, Findings& findings) override {
     findings.promise(
         "S-INV-30",
-        format("{} confirmed messages stayed in their queues until they were consumed or removed",
+        Phrase("{} confirmed messages stayed in their queues until they were consumed or removed",
                confirmed_));
   }
 
@@ -78,7 +78,7 @@ class ConfirmedMessagesSurvive : public Checker {
     if (is_dropped && !definitions_.queues.at(moved.queue).spec.dead_letter_exchange)
       findings.breach({"S-INV-30",
                        Harm::loss,
-                       format("{} drops a message ({}), and has no dead-letter exchange",
+                       Phrase("{} drops a message ({}), and has no dead-letter exchange",
                               moved.queue, moved.move),
                        {report::queue_scope(moved.queue)},
                        1,
@@ -89,7 +89,7 @@ class ConfirmedMessagesSurvive : public Checker {
     held_[moved.queue].insert(moved.serial);
     message->second.due.erase(moved.queue);
     if (!message->second.copies.insert(moved.queue).second)
-      findings.violation("S-INV-33", format("{} gets a second copy of one publish of {}",
+      findings.violation("S-INV-33", Phrase("{} gets a second copy of one publish of {}",
                                             moved.queue, moved.body));
   }
 
@@ -102,13 +102,13 @@ class ConfirmedMessagesSurvive : public Checker {
     if (!message.due.empty()) {
       findings.violation(
           message.copies.empty() ? "S-INV-30" : "S-INV-33",
-          format("{} was confirmed, but is not in {}", message.body, *message.due.begin()),
+          Phrase("{} was confirmed, but is not in {}", message.body, *message.due.begin()),
           {message.fact});
     } else if (!message.missed.empty()) {
       findings.breach(
           {"S-INV-30",
            Harm::loss,
-           format("a message is confirmed and lost: the node of {} is down", message.missed),
+           Phrase("a message is confirmed and lost: the node of {} is down", message.missed),
            {report::queue_scope(message.missed)},
            1,
            {message.fact, fact}},
@@ -116,7 +116,7 @@ class ConfirmedMessagesSurvive : public Checker {
     } else if (!message.has_route) {
       findings.breach({"S-INV-30",
                        Harm::loss,
-                       "a message is confirmed and discarded: no queue is bound for it",
+                       Phrase("a message is confirmed and discarded: no queue is bound for it"),
                        {},
                        1,
                        {message.fact, fact}},
@@ -136,7 +136,7 @@ class ConfirmedMessagesSurvive : public Checker {
       if (!message.is_persistent || !definitions_.queues.at(recovered.queue).spec.is_durable) {
         findings.breach({"S-INV-30",
                          Harm::loss,
-                         format("{} loses a message when its node goes down: the message or the "
+                         Phrase("{} loses a message when its node goes down: the message or the "
                                 "queue is transient",
                                 recovered.queue),
                          {report::queue_scope(recovered.queue)},
@@ -145,14 +145,14 @@ class ConfirmedMessagesSurvive : public Checker {
                         {&excuses::transient_message});
       } else if (!lost_power) {
         findings.violation("S-INV-30",
-                           format("{} was in {}, and is missing after a process crash",
+                           Phrase("{} was in {}, and is missing after a process crash",
                                   message.body, recovered.queue),
                            {message.fact});
       } else if (message.is_confirmed) {
         findings.breach(
             {"S-INV-30",
              Harm::loss,
-             format("{} loses a confirmed message in a power loss: a classic queue does not fsync",
+             Phrase("{} loses a confirmed message in a power loss: a classic queue does not fsync",
                     recovered.queue),
              {report::queue_scope(recovered.queue)},
              1,

@@ -12,7 +12,7 @@
 #include "scenarios/queue/excuses.h"
 #include "scenarios/queue/facts.h"
 #include "sim/base/contains.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -35,7 +35,7 @@ class DeliveriesAreOrderly : public Checker {
         findings.breach(
             {"S-INV-31",
              Harm::duplicates,
-             format("a message of {} is processed twice", processed->queue),
+             Phrase("a message of {} is processed twice", processed->queue),
              {report::queue_scope(processed->queue)},
              1,
              {event.id}},
@@ -61,7 +61,7 @@ class DeliveriesAreOrderly : public Checker {
           findings.breach(
               {"S-INV-32",
                Harm::loss,
-               format("a message of {} was acknowledged automatically, and never processed", name),
+               Phrase("a message of {} was acknowledged automatically, and never processed", name),
                {report::queue_scope(name)},
                1,
                {copy.fact}},
@@ -69,7 +69,7 @@ class DeliveriesAreOrderly : public Checker {
       }
     }
     findings.promise("S-INV-31",
-                     format("{} deliveries went to one consumer each, in order", deliveries_));
+                     Phrase("{} deliveries went to one consumer each, in order", deliveries_));
   }
 
  private:
@@ -98,14 +98,14 @@ class DeliveriesAreOrderly : public Checker {
       if (turn != turns_.end() && std::exchange(queue.last_of_channel[turn->second.first],
                                                 turn->second.second) > turn->second.second)
         findings.violation("S-INV-34",
-                           format("{} is enqueued in {} after a later message of its channel",
+                           Phrase("{} is enqueued in {} after a later message of its channel",
                                   moved.body, moved.queue));
     } else if (moved.move == "delivered") {
       deliver(moved, queue, copy, findings);
     } else if (moved.move == "acknowledged" && !copy.is_processed) {
       findings.violation(
           "S-INV-32",
-          format("{} is removed from {} as acknowledged, but no consumer has processed it",
+          Phrase("{} is removed from {} as acknowledged, but no consumer has processed it",
                  moved.body, moved.queue),
           {copy.fact});
     }
@@ -124,19 +124,19 @@ class DeliveriesAreOrderly : public Checker {
     const bool has_priorities = definitions_.queues.at(moved.queue).spec.max_priority > 0;
     if (copy.state == Copy::State::out) {
       findings.violation("S-INV-31",
-                         format("{} of {} is delivered to {} while another consumer holds it",
+                         Phrase("{} of {} is delivered to {} while another consumer holds it",
                                 moved.body, moved.queue, moved.consumer),
                          {copy.fact});
     } else if (copy.state == Copy::State::gone) {
       findings.violation(
           "S-INV-35",
-          format("{} is delivered after it was removed from {}", moved.body, moved.queue),
+          Phrase("{} is delivered after it was removed from {}", moved.body, moved.queue),
           {copy.fact});
     } else if (!has_priorities && contains(queue.fresh, moved.serial) &&
                queue.fresh.front() != moved.serial) {
       findings.violation(
           "S-INV-34",
-          format("{} of {} is delivered before an earlier message", moved.body, moved.queue),
+          Phrase("{} of {} is delivered before an earlier message", moved.body, moved.queue),
           {queue.copies.at(queue.fresh.front()).fact});
     }
   }
@@ -150,13 +150,13 @@ class DeliveriesAreOrderly : public Checker {
       if (queue.written.contains(serial)) {
         findings.violation(
             "S-INV-35",
-            format("a message that was removed from {} long before a crash reappears after it",
+            Phrase("a message that was removed from {} long before a crash reappears after it",
                    recovered.queue),
             {copy.fact});
       } else if (copy.state == Copy::State::gone) {
         findings.breach({"S-INV-35",
                          Harm::duplicates,
-                         format("a message that was settled just before a crash is back in {}",
+                         Phrase("a message that was settled just before a crash is back in {}",
                                 recovered.queue),
                          {report::queue_scope(recovered.queue)},
                          1,

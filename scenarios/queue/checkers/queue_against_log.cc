@@ -11,6 +11,7 @@
 #include "scenarios/queue/checkers/checkers.h"
 #include "scenarios/queue/facts.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -41,7 +42,7 @@ class QueueAgainstLog : public Checker {
   void at_end(const Ending& ending, Findings& findings) override {
     if (of_consumers_.empty() || of_groups_.empty())
       return findings.unknown(
-          format("no consumer has read {}", of_groups_.empty() ? topic_ : queue_));
+          Phrase("no consumer has read {}", of_groups_.empty() ? topic_ : queue_));
     std::int64_t shared = 0;
     std::vector<std::string> consumers;
     std::vector<std::string> groups;
@@ -54,7 +55,7 @@ class QueueAgainstLog : public Checker {
       has_each_all = has_each_all && count == records_;
       groups.push_back(format("{} {}", name, count));
     }
-    const auto told = format(
+    const auto told = Phrase(
         "the queue {} received {} messages, delivered {} in total ({}) and still holds {}; the "
         "topic {} received {} records, and each group read them independently ({})",
         queue_, messages_.size(), shared, joined(consumers), left_, topic_, records_,

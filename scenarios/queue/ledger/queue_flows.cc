@@ -4,6 +4,7 @@
 
 #include "scenarios/queue/excuses.h"
 #include "scenarios/queue/facts.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -35,7 +36,7 @@ void QueueFlows::on_fact(const sim::TraceEvent& event) {
     }
   } else if (const auto* closed = event.as<queue::ChannelClosed>()) {
     closes_[event.at] = {Column::duplicated, causes::at_least_once_acks,
-                         format("{} closed the channel of {} while it held them: {}",
+                         Phrase("{} closed the channel of {} while it held them: {}",
                                 event.node_name, closed->client, closed->why),
                          event.id};
   } else if (const auto* recovered = event.as<queue::QueueRecovered>()) {
@@ -123,8 +124,8 @@ std::vector<report::Flow> QueueFlows::flows(bool has_settled) const {
   std::vector<report::Flow> flows;
   for (const auto& [queue, copies] : queues_) {
     report::Flow flow{report::PipelineStage::queue,
-                      "queue " + queue,
-                      "its consumers",
+                      Phrase("queue {}", queue),
+                      Phrase("its consumers"),
                       "confirmed message",
                       {report::queue_scope(queue)}};
     for (const auto& [body, copy] : copies) {
@@ -164,7 +165,7 @@ std::vector<report::Timing> QueueFlows::timings(const std::vector<report::Flow>&
       if (is_behind && copy.processed == 0 && !copy.held.empty())
         meter.waited(messages_.at(body).first_published.value_or(now), now);
     }
-    all.push_back(meter.timing("queue " + queue, "its consumers"));
+    all.push_back(meter.timing(Phrase("queue {}", queue), Phrase("its consumers")));
   }
   return all;
 }
@@ -172,13 +173,14 @@ std::vector<report::Timing> QueueFlows::timings(const std::vector<report::Flow>&
 Outcome QueueFlows::route_of(const std::string& body, const Message& message,
                              bool has_settled) const {
   if (message.due.empty() && !message.is_mandatory)
-    return {Column::lost, causes::not_mandatory, "no queue is bound for them", message.fact};
+    return {Column::lost, causes::not_mandatory, Phrase("no queue is bound for them"),
+            message.fact};
   const auto has_it = [&](const std::string& queue) {
     return queues_.contains(queue) && queues_.at(queue).contains(body);
   };
   const auto reached = std::ranges::count_if(message.due, has_it);
   if (reached > 0 && reached == std::ssize(message.due)) return {};
-  if (!message.has_confirms && !has_settled) return pending("they are in flight");
+  if (!message.has_confirms && !has_settled) return pending(Phrase("they are in flight"));
   const auto is_explained = [&](const std::string& queue) {
     return has_it(queue) || has_met_fault(message, queue);
   };
@@ -186,7 +188,8 @@ Outcome QueueFlows::route_of(const std::string& body, const Message& message,
   const bool was_in_fault = message.due.empty() ? has_met_fault(message, "")
                                                 : std::ranges::all_of(message.due, is_explained);
   return {Column::lost, !message.has_confirms && was_in_fault ? causes::no_confirms : causes::none,
-          reached == 0 ? "no queue received them" : "a bound queue did not receive them",
+          reached == 0 ? Phrase("no queue received them")
+                       : Phrase("a bound queue did not receive them"),
           message.fact};
 }
 
@@ -212,21 +215,23 @@ bool QueueFlows::has_met_fault(const Message& message, const std::string& queue)
 }
 
 Outcome QueueFlows::why_repeated(const Message& message, const Copy& copy) const {
-  const auto repeated = [&message](AllowedBy allowed_by, std::string why) {
+  const auto repeated = [&message](AllowedBy allowed_by, Phrase why) {
     return Outcome{Column::duplicated, std::move(allowed_by), std::move(why), message.fact};
   };
   if (copy.processed > copy.deliveries_due)
-    return repeated(causes::none, "they were delivered twice as new");
+    return repeated(causes::none, Phrase("they were delivered twice as new"));
   if (copy.was_revived)
-    return repeated(causes::none, "the queue recovered them although it had written their removal");
+    return repeated(causes::none,
+                    Phrase("the queue recovered them although it had written their removal"));
   if (copy.processed_serials.size() == 1) {
     if (copy.requeued && closes_.contains(*copy.requeued)) return closes_.at(*copy.requeued);
-    return repeated(causes::at_least_once_acks,
-                    "they were delivered again, because the queue had no acknowledgement for them");
+    return repeated(
+        causes::at_least_once_acks,
+        Phrase("they were delivered again, because the queue had no acknowledgement for them"));
   }
   if (message.publishes > 1)
-    return repeated(causes::unconfirmed_publish, "the publisher sent them again");
-  return repeated(causes::enqueued_again, "they were enqueued again");
+    return repeated(causes::unconfirmed_publish, Phrase("the publisher sent them again"));
+  return repeated(causes::enqueued_again, Phrase("they were enqueued again"));
 }
 
 Outcome QueueFlows::outcome_of(const std::string& queue, const Message& message, const Copy& copy,
@@ -237,19 +242,19 @@ Outcome QueueFlows::outcome_of(const std::string& queue, const Message& message,
     // A queue that nobody consumes is where its flow ends, as a dead letter queue is.
     const bool is_consumed =
         std::ranges::find(plan_.receivers, queue, &ReceiveWorkload::queue) != plan_.receivers.end();
-    return is_consumed ? pending("they are waiting in the queue") : Outcome{};
+    return is_consumed ? pending(Phrase("they are waiting in the queue")) : Outcome{};
   }
-  return has_settled ? why_gone(queue, message, copy) : pending("they are in flight");
+  return has_settled ? why_gone(queue, message, copy) : pending(Phrase("they are in flight"));
 }
 
 Outcome QueueFlows::why_gone(const std::string& queue, const Message& message,
                              const Copy& copy) const {
-  const auto lost = [&copy](AllowedBy allowed_by, std::string why) {
+  const auto lost = [&copy](AllowedBy allowed_by, Phrase why) {
     return Outcome{Column::lost, std::move(allowed_by), std::move(why), copy.left};
   };
   const auto& how = copy.left_by;
   if (how == "missed")
-    return lost(causes::classic_queue, "its node was down when they were published");
+    return lost(causes::classic_queue, Phrase("its node was down when they were published"));
   const auto& queues = plan_.cluster.definitions.queues;
   const auto spec = queues.find(queue);
   if (how == "recovered") {
@@ -258,27 +263,28 @@ Outcome QueueFlows::why_gone(const std::string& queue, const Message& message,
         spec != queues.end() && spec->second.spec.is_durable && message.is_persistent;
     if (is_stored && copy.taken_by != DiskFault::power_loss)
       return lost(copy.taken_by == DiskFault::damage ? causes::damaged_queue_disk : causes::none,
-                  "they were missing when the queue recovered");
+                  Phrase("they were missing when the queue recovered"));
     return lost(causes::classic_queue,
-                "they were transient or not yet synced when its node went down");
+                Phrase("they were transient or not yet synced when its node went down"));
   }
   if (how == "auto-acknowledged")
-    return lost(causes::auto_ack, "they were acknowledged on delivery, and never processed");
-  if (how == "refused") return lost(causes::overflow, "the queue was full");
+    return lost(causes::auto_ack,
+                Phrase("they were acknowledged on delivery, and never processed"));
+  if (how == "refused") return lost(causes::overflow, Phrase("the queue was full"));
   // No workload or fault purges a queue.
   if (how == "acknowledged" || how == "purged" || how.empty())
-    return lost(causes::none, "they left the queue unprocessed");
+    return lost(causes::none, Phrase("they left the queue unprocessed"));
   if (spec == queues.end() || !spec->second.spec.dead_letter_exchange)
-    return lost(causes::dropped_message, format("the queue dropped them ({})", how));
+    return lost(causes::dropped_message, Phrase("the queue dropped them ({})", how));
   const auto& name = *spec->second.spec.dead_letter_exchange;
   const auto exchange = name.empty() ? std::string("\"\"") : name;
   if (message.last_enqueued > copy.left)
     return {Column::removed,
             {causes::dead_letter_exchange, "dead_letter_exchange=" + exchange},
-            "they are stored as dead letters",
+            Phrase("they are stored as dead letters"),
             copy.left};
   return lost({causes::dead_letter_exchange, "dead_letter_exchange=" + exchange},
-              format("the queue dropped them ({}), and no queue got the dead letters", how));
+              Phrase("the queue dropped them ({}), and no queue got the dead letters", how));
 }
 
 }  // namespace logquake::scenario::ledger

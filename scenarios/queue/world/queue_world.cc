@@ -21,7 +21,7 @@
 #include "scenarios/queue/ledger/queue_flows.h"
 #include "scenarios/queue/views/queue_view.h"
 #include "scenarios/queue/workloads/queue_clients.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/injector.h"
 #include "sim/schedule/sync.h"
 
@@ -72,10 +72,10 @@ class QueueWorld : public World {
   std::vector<Pending> pending() const override {
     std::vector<Pending> all;
     if (!is_ready())
-      all.push_back({format("{} of {} RabbitMQ nodes accept connections", view_->serving.size(),
+      all.push_back({Phrase("{} of {} RabbitMQ nodes accept connections", view_->serving.size(),
                             plan_.cluster.nodes.size()),
                      "S-INV-30"});
-    if (!load_done()) all.push_back({"a publisher is waiting for confirms", "S-INV-30"});
+    if (!load_done()) all.push_back({Phrase("a publisher is waiting for confirms"), "S-INV-30"});
     std::set<std::string> told;
     for (std::size_t at = 0; at < receivers_.size(); ++at) {
       const auto& queue = plan_.receivers[at].queue;
@@ -102,27 +102,28 @@ class QueueWorld : public World {
     std::vector<DeadEnd> all;
     for (const auto& load : plan_.receivers) {
       if (load.rejects == Ratio{1, 1}) {
-        all.push_back(dead_end({line_of(load.queue), {}}, excuses::endless_requeue,
-                               "its consumer rejects every message, so they are requeued forever",
-                               {report::queue_scope(load.queue)}));
+        all.push_back(
+            dead_end({line_of(load.queue), {}}, excuses::endless_requeue,
+                     Phrase("its consumer rejects every message, so they are requeued forever"),
+                     {report::queue_scope(load.queue)}));
       } else if (platform_.simulation.now() - view_->last_change <= 2 * load.processing &&
                  load.processing >= 100ms) {
         all.push_back({line_of(load.queue),
                        {},
-                       "its consumers are still processing: `settle` has to be longer",
+                       Phrase("its consumers are still processing: `settle` has to be longer"),
                        true});
       }
     }
     return all;
   }
 
-  std::vector<std::string> idle() const override {
+  std::vector<Phrase> idle() const override {
     for (const auto& load : publishers_) {
       if (load->done_so_far == 0)
-        return {"no message of a publisher was confirmed: " + load->trouble};
+        return {Phrase("no message of a publisher was confirmed: {}", load->trouble)};
     }
     if (!publishers_.empty() && view_->enqueued == 0)
-      return {"no message was routed to any queue (S-QUE-2)"};
+      return {Phrase("no message was routed to any queue (S-QUE-2)")};
     return {};
   }
 
@@ -146,8 +147,8 @@ class QueueWorld : public World {
   }
 
  private:
-  std::string line_of(const std::string& queue) const {
-    return format("{} messages are waiting in {} for its consumers", view_->contents[queue].size(),
+  Phrase line_of(const std::string& queue) const {
+    return Phrase("{} messages are waiting in {} for its consumers", view_->contents[queue].size(),
                   queue);
   }
 

@@ -9,6 +9,7 @@
 #include "models/protocol/wire/record_batch.h"
 #include "scenarios/common/nodes.h"
 #include "scenarios/kafka/views/cluster_view.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::real {
 namespace {
@@ -227,8 +228,8 @@ std::optional<TransactionLog::Visibility> ObservedBrokers::visibility(
 ledger::Outcome ObservedBrokers::why_unreadable(const PartitionRecords& /*records*/,
                                                 const StoredRecord& record) const {
   return ledger::pending(end_.read_at <= acknowledged_at(record)
-                             ? "the topic was not read back after them"
-                             : "too few replicas are in sync for them to become readable");
+                             ? Phrase("the topic was not read back after them")
+                             : Phrase("too few replicas are in sync for them to become readable"));
 }
 
 }  // namespace logquake::scenario::real

@@ -8,6 +8,7 @@
 #include "models/connect/plugins/unmodelled.h"
 #include "models/connect/registry/schema_registry.h"
 #include "scenarios/real_kafka/ledger/source_records.h"
+#include "sim/base/phrase.h"
 #include "sim/injector.h"
 
 namespace logquake::scenario::real {
@@ -139,7 +140,8 @@ void ObservedConnectors::read_table(ledger::Connector& source, const std::string
       reads.push_back(&read);
     }
   }
-  const auto why = topic ? rows.why_inexact() : "transformations route each record by its content";
+  const auto why =
+      topic ? rows.why_inexact() : Phrase("transformations route each record by its content");
   if (!why.empty()) source.outside->inexact_tables[table] = why;
 }
 
@@ -226,13 +228,14 @@ void ObservedConnectors::declare_gaps(std::vector<report::Flow>& flows) const {
   for (const auto& connector : planned_.declared) {
     const auto& name = connector.name;
     if (is_followed(name)) continue;
-    flows.push_back({.kind = plan_.leads_to.empty() ? report::PipelineStage::sink
-                                                    : report::PipelineStage::outside,
-                     .from = "connector " + name,
-                     .to = "what it writes",
-                     .unit = "record",
-                     .not_checked = "only tables are followed through connectors by themselves; "
-                                    "declare it with `leads-to`"});
+    flows.push_back(
+        {.kind =
+             plan_.leads_to.empty() ? report::PipelineStage::sink : report::PipelineStage::outside,
+         .from = Phrase("connector {}", name),
+         .to = Phrase("what it writes"),
+         .unit = "record",
+         .not_checked = Phrase("only tables are followed through connectors by themselves; "
+                               "declare it with `leads-to`")});
   }
 }
 
@@ -253,7 +256,7 @@ ledger::Outcome ObservedConnectors::SinkCommits::why_unprocessed(const ledger::R
                                                                  ledger::RecordNumber number,
                                                                  bool /*has_settled*/) const {
   if (!has_passed(fates.records(), number))
-    return ledger::pending("their offsets are not committed");
+    return ledger::pending(Phrase("their offsets are not committed"));
   // A sink that had read the truncated record at this offset may never have read this one.
   const auto replaced = fates.records()[number].replaces;
   const auto loss =

@@ -5,7 +5,7 @@
 #include "models/protocol/internal_topics.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/real_kafka/ledger/observed_brokers.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 #include "sim/disk/page_cache.h"
 
@@ -66,12 +66,12 @@ std::size_t ObservedBrokers::least_in_sync(const ClusterState::Partition& partit
 
 ledger::Outcome ObservedBrokers::why_lost(const PartitionRecords& records,
                                           const StoredRecord& record) const {
-  const auto lost = [&record](AllowedBy cause, std::string why) {
+  const auto lost = [&record](AllowedBy cause, Phrase why) {
     return Outcome{ledger::Column::lost, std::move(cause), std::move(why), record.fact};
   };
   const auto known = cluster_.partitions.find(records.name);
   if (known == cluster_.partitions.end())
-    return lost(excuses::deleted_topic, "the topic was deleted");
+    return lost(excuses::deleted_topic, Phrase("the topic was deleted"));
   const auto& partition = known->second;
   const auto answered = acknowledged_at(record);
   const auto fault = loss_by_fault(partition, record.at,
@@ -81,7 +81,7 @@ ledger::Outcome ObservedBrokers::why_lost(const PartitionRecords& records,
   if (fault && fault->entry == &excuses::unclean_election) return lost(*fault->entry, fault->why);
   const bool is_single = partition.replicas.size() == 1;
   if (record.is_acknowledged && record.acks == 0 && faults_.has_had_faults && !(fault && is_single))
-    return lost(causes::acks_0, "the producer does not wait for acknowledgements");
+    return lost(causes::acks_0, Phrase("the producer does not wait for acknowledgements"));
   // acks=all would have acknowledged a committed record too, so there `acks` is not the cause.
   const auto in_sync = in_sync_at(partition, answered, metadata_delay);
   const bool was_committed =
@@ -89,8 +89,8 @@ ledger::Outcome ObservedBrokers::why_lost(const PartitionRecords& records,
   if (record.acks == 1 && !was_committed &&
       (fault || partition.terms.back().epoch.value() > record.epoch))
     return lost(excuses::acks_1,
-                fault ? fault->why : "the leader changed before a follower had them");
-  if (!fault) return lost(causes::none, "they are missing from the leader's log");
+                fault ? fault->why : Phrase("the leader changed before a follower had them"));
+  if (!fault) return lost(causes::none, Phrase("they are missing from the leader's log"));
   return lost(is_single      ? causes::single_replica
               : in_sync == 1 ? causes::one_in_sync
                              : *fault->entry,
@@ -105,12 +105,12 @@ ledger::Outcome ObservedBrokers::why_unstored(const PartitionRecords& records,
   const auto fate = fate_of_missing(records, unseen);
   if (fate == Fate::leaderless) return why_unreadable(records, unseen);
   if (fate == Fate::deleted)
-    return {ledger::Column::removed, excuses::deleted_topic, "the topic was deleted"};
+    return {ledger::Column::removed, excuses::deleted_topic, Phrase("the topic was deleted")};
   if (end_.logs.at(records.name).start > 0) return {};  // retention is no loss of the topic's
   if (!faults_.has_had_faults &&
       cluster_.config(records.topic, "cleanup.policy").find("compact") != std::string::npos)
     return {ledger::Column::removed, causes::compaction,
-            "compaction removed them before anybody fetched them"};
+            Phrase("compaction removed them before anybody fetched them")};
   return why_lost(records, unseen);
 }
 
@@ -121,7 +121,7 @@ ledger::BrokerView::Loss ObservedBrokers::loss_by_fault(const ClusterState::Part
     if (term.is_unclean && term.since + metadata_delay > written)
       return CleanHistory::Excuse::by(
           excuses::unclean_election,
-          format("broker {} was elected leader although it was not in the ISR", term.leader));
+          Phrase("broker {} was elected leader although it was not in the ISR", term.leader));
   }
   Loss loss;
   int best = 0;
@@ -137,9 +137,10 @@ ledger::BrokerView::Loss ObservedBrokers::loss_by_fault(const ClusterState::Part
     best = rank;
     loss = CleanHistory::Excuse::by(
         spares_synced ? excuses::unsynced_power_loss : excuses::lost_broker_disk,
-        format("broker {} {} and then led the partition without another replica to fetch them from",
+        Phrase("broker {} {} and then led the partition without another replica to fetch them from",
                broker,
-               spares_synced ? "lost power before they were synced," : "lost data on its disk,"));
+               spares_synced ? Phrase("lost power before they were synced,")
+                             : Phrase("lost data on its disk,")));
   }
   return loss;
 }

@@ -7,6 +7,7 @@
 #include "models/database/facts.h"
 #include "reports/plain_text.h"
 #include "scenarios/platform/ledger/leads_to_verdict.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario::real {
@@ -29,7 +30,7 @@ class ReadBackChecker : public Checker {
         if (!cause.allowed_by.empty() || cause.is_upstream) continue;
         findings.violation(
             "K-INV-1",
-            format("{} in {} from {} to {}, which no setting or fault explains: {}",
+            Phrase("{} in {} from {} to {}, which no setting or fault explains: {}",
                    report::name_of(cause.harm), report::counted(cause.count, flow.unit), flow.from,
                    flow.to, cause.why),
             cause.facts);
@@ -38,7 +39,7 @@ class ReadBackChecker : public Checker {
     for (const auto& result : link_->ledger->leads_to_results(ending.pending.empty()))
       ledger::report_result(result, ending, findings);
     if (findings.violations().empty() && records > 0)
-      findings.promise("K-INV-1", format("{} compared with the final logs",
+      findings.promise("K-INV-1", Phrase("{} compared with the final logs",
                                          report::counted(records, "acknowledged record")));
   }
 
@@ -82,9 +83,9 @@ std::vector<report::Flow> OutsideLedger::flows(bool has_settled) {
     all.push_back({.kind = plan_.leads_to.empty() ? report::PipelineStage::consume
                                                   : report::PipelineStage::outside,
                    .from = link.title,
-                   .to = "what it writes",
+                   .to = Phrase("what it writes"),
                    .unit = "record",
-                   .not_checked = "on real servers it is followed only by a `leads-to`"});
+                   .not_checked = Phrase("on real servers it is followed only by a `leads-to`")});
   }
   return all;
 }

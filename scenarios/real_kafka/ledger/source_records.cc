@@ -5,6 +5,7 @@
 #include "models/database/values/key_label.h"
 #include "scenarios/connect/views/row_images.h"
 #include "scenarios/database/views/observed_database.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario::real {
@@ -49,7 +50,7 @@ SourceRecords::SourceRecords(const ledger::Connector& source, const std::string&
       observed != nullptr && observed->tables.contains(table))
     why_inexact_ = observed->tables.at(table).why_log_differs;
   if (!source.cdc)
-    why_inexact_ = "the records of a polling source do not say which change they are of";
+    why_inexact_ = Phrase("the records of a polling source do not say which change they are of");
 }
 
 std::optional<std::string> SourceRecords::key_of(const Content& record) {
@@ -77,7 +78,8 @@ std::optional<SourceRecords::Row> SourceRecords::row_of(const kafka::Record& sto
   if (operation == "t" || (table && !table_.ends_with("." + *table))) return std::nullopt;
   const auto key = key_of(record);
   if (stored.value && (!key || !operation) && why_inexact_.empty())
-    why_inexact_ = "the records are not Debezium's envelopes with the table's key as it is printed";
+    why_inexact_ =
+        Phrase("the records are not Debezium's envelopes with the table's key as it is printed");
   if (!key) return std::nullopt;
   Row row{*key,
           {.server = source_.server,

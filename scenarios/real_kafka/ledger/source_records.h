@@ -9,6 +9,7 @@
 #include "scenarios/connect/ledger/connectors.h"
 #include "scenarios/platform/ledger/item_parts.h"
 #include "scenarios/real_kafka/ledger/commit_positions.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::real {
 
@@ -26,7 +27,7 @@ class SourceRecords {
   /// Call it in the order of each partition. Nothing for a record that has no row of the table.
   std::optional<Row> row_of(const kafka::Record& stored, sim::EventId appended);
   /// Why the records so far do not name their changes; empty if they do.
-  const std::string& why_inexact() const { return why_inexact_; }
+  const Phrase& why_inexact() const { return why_inexact_; }
 
  private:
   struct Content;
@@ -47,7 +48,7 @@ class SourceRecords {
   /// By key and commit: the place in the log, and the row within that event.
   std::map<std::pair<std::string, std::int64_t>, std::pair<std::int64_t, std::int64_t>>
       first_events_;
-  std::string why_inexact_;
+  Phrase why_inexact_;
 };
 
 }  // namespace logquake::scenario::real

@@ -11,6 +11,7 @@
 #include "models/protocol/ids.h"
 #include "models/protocol/record.h"
 #include "sim/base/bytes.h"
+#include "sim/base/phrase.h"
 #include "sim/base/time.h"
 
 namespace logquake::scenario::real {
@@ -58,7 +59,7 @@ struct FinalState {
   std::map<std::string, Group> sink_groups;  // by group id
   /// When the last complete reading began; zero before the first.
   Instant read_at{};
-  std::string trouble;                    // why the last attempt failed
+  Phrase trouble;                         // why the last attempt failed
   bool are_consumers_processing = false;  // when the flows are counted
 };
 

@@ -15,6 +15,7 @@
 #include "scenarios/common/nodes.h"
 #include "scenarios/connect/plan/placed_connector.h"
 #include "scenarios/real_kafka/plan/launches.h"
+#include "sim/base/phrase.h"
 #include "sim/base/properties_text.h"
 
 namespace logquake::scenario::real {
@@ -142,7 +143,7 @@ class Observer {
       for (const auto& partition : topic.partitions) {
         const auto trouble = read_log(topic.name, partition);
         if (!trouble.empty())
-          end.trouble = format("{}-{}: {}", topic.name, partition.partition_index, trouble);
+          end.trouble = Phrase("{}-{}: {}", topic.name, partition.partition_index, trouble);
       }
     }
     for (const auto& connector : connectors_.declared) {
@@ -199,8 +200,8 @@ class Observer {
   }
 
   /// Goes on where the last reading ended, unless the leader has changed. Returns what went wrong.
-  std::string read_log(const std::string& topic, const kafka::MetadataPartition& partition) {
-    if (partition.leader_id == kafka::no_broker) return "it has no leader";
+  Phrase read_log(const std::string& topic, const kafka::MetadataPartition& partition) {
+    if (partition.leader_id == kafka::no_broker) return Phrase("it has no leader");
     auto& known = seen_->end.logs[format("{}-{}", topic, partition.partition_index)];
     auto log =
         known.epoch == partition.leader_epoch ? known : FinalLog{.epoch = partition.leader_epoch};
@@ -223,23 +224,23 @@ class Observer {
       if (result.error_code != kafka::ErrorCode::none)
         return std::string(name_of(result.error_code));
       const auto before = log.end;
-      if (!log.add(result.records.view())) return "a batch cannot be decoded";
+      if (!log.add(result.records.view())) return Phrase("a batch cannot be decoded");
       log.start = result.log_start_offset.value();
       if (log.end >= result.high_watermark.value()) break;
-      if (log.end == before) return "the leader returns nothing below its high watermark";
+      if (log.end == before) return Phrase("the leader returns nothing below its high watermark");
     }
     known = std::move(log);
     return {};
   }
 
-  std::string restart_reading(const std::string& topic, const kafka::MetadataPartition& partition,
-                              FinalLog& log) {
+  Phrase restart_reading(const std::string& topic, const kafka::MetadataPartition& partition,
+                         FinalLog& log) {
     constexpr std::int64_t earliest = -2;
     const auto start = kafka::Admin::create(node_, operations_.admin)
                            ->offset_at({topic, partition.partition_index}, earliest);
     if (start)
       log = {.start = start->value(), .end = start->value(), .epoch = partition.leader_epoch};
-    return "its first records were deleted";
+    return Phrase("its first records were deleted");
   }
 
   [[noreturn]] void watch_connectors() {
@@ -257,11 +258,12 @@ class Observer {
     }
   }
 
-  static void note_status(ConnectorState& state, Instant at, const std::string& trouble) {
+  static void note_status(ConnectorState& state, Instant at, const Phrase& trouble) {
     state.at = at;
     state.trouble = trouble;
     if (trouble.empty()) state.last_running = at;
-    if (!trouble.starts_with("FAILED") && !trouble.starts_with("RESTARTING: ")) return;
+    if (!trouble.text().starts_with("FAILED") && !trouble.text().starts_with("RESTARTING: "))
+      return;
     if (state.error.empty() || at - state.last_error > ConnectorState::restart_cycle)
       state.first_error = at;
     state.error = trouble;
@@ -269,14 +271,14 @@ class Observer {
   }
 
   /// What is wrong with the connector; empty if nothing is.
-  std::string read_status(const std::string& name, const connect::HttpResponse& answer) {
+  Phrase read_status(const std::string& name, const connect::HttpResponse& answer) {
     const auto status = connect::json_or_null(answer.body);
     const auto* own = status.find("connector");
     const auto* tasks = status.find("tasks");
     if (own == nullptr || tasks == nullptr || tasks->array() == nullptr)
       return format("HTTP {} {}", answer.status, answer.body);
     if (connect::text_member(*own, "state") == "RUNNING" && tasks->array()->empty())
-      return "it has no tasks";
+      return Phrase("it has no tasks");
     auto parts = *tasks->array();
     for (const auto& task : parts) {
       const auto worker = connect::text_member(task, "worker_id");

@@ -13,6 +13,7 @@
 #include "scenarios/real_kafka/plan/real_plan.h"
 #include "scenarios/real_kafka/views/cluster_state.h"
 #include "scenarios/real_kafka/views/final_state.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::real {
 
@@ -22,11 +23,11 @@ struct ConnectorState {
   /// The operator restarts a failed task, which then counts as running until it fails again.
   static constexpr Duration restart_cycle = 30s;
 
-  Instant at{};         // of the request
-  std::string trouble;  // empty if the connector and all its tasks run, or were paused or stopped
+  Instant at{};    // of the request
+  Phrase trouble;  // empty if the connector and all its tasks run, or were paused or stopped
   Instant last_running{};
   // The latest series of errors that follow each other within a restart cycle.
-  std::string error{};
+  Phrase error{};
   Instant first_error{};
   Instant last_error{};
 };

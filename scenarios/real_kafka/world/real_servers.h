@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "scenarios/user_programs/world/running_program.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::real {
 
@@ -30,7 +31,7 @@ class RealServers : public std::enable_shared_from_this<RealServers> {
 
   ProgramContext& context() { return context_; }
   /// Why the run cannot be judged; empty if it can.
-  const std::string& failure() const { return context_.failure; }
+  const Phrase& failure() const { return context_.failure; }
   /// Whether that is a server which keeps exiting after the faults have healed.
   bool has_crash_loop() const { return has_crash_loop_; }
 

@@ -25,6 +25,7 @@
 #include "scenarios/real_kafka/world/placed_servers.h"
 #include "scenarios/real_kafka/world/recovery_watch.h"
 #include "sim/base/contains.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 #include "sim/trace/shared_view.h"
 
@@ -85,7 +86,7 @@ class RealWorld : public ServersWorld {
   }
 
   bool is_ready() const override { return !failure().empty() || is_complete(); }
-  std::string preparing() const override { return operator_->task; }
+  Phrase preparing() const override { return operator_->task; }
 
   std::vector<Pending> warm_up() override {
     return failure().empty() ? warm_up_.advance() : std::vector<Pending>();
@@ -127,15 +128,15 @@ class RealWorld : public ServersWorld {
 
   std::vector<Pending> pending() const override {
     if (!failure().empty())
-      return {{.line = "the real servers cannot run", .kind = Pending::program_failure}};
+      return {{.line = Phrase("the real servers cannot run"), .kind = Pending::program_failure}};
     if (!healed_at_)
-      return {{format("the operator {}", operator_->task),
+      return {{Phrase("the operator {}", operator_->task),
                {},
                operator_->trouble + waiting_connector({})}};
     if (recovery_.breakage()) return {*recovery_.breakage()};
     auto all = stores_.pending();
     if (!load_done())
-      all.push_back({"a workload is still waiting for its last responses", "K-INV-81"});
+      all.push_back({Phrase("a workload is still waiting for its last responses"), "K-INV-81"});
     std::ranges::move(recovery_.pending_brokers(), std::back_inserter(all));
     if (all.empty()) add_pending_reads(all);
     if (all.empty() && !plan_.operations.connectors.empty()) add_pending_connectors(all);
@@ -158,11 +159,11 @@ class RealWorld : public ServersWorld {
     return all;
   }
 
-  std::vector<std::string> idle() const override {
+  std::vector<Phrase> idle() const override {
     auto lines = stores_.idle();
     for (const auto& load : producers_.progress()) {
       if (load->done_so_far == 0)
-        lines.push_back("a workload has written nothing: " + load->trouble);
+        lines.push_back(Phrase("a workload has written nothing: {}", load->trouble));
     }
     const auto written = ledger_->flows(true);
     for (const auto& group : plan_.consume) {
@@ -170,7 +171,7 @@ class RealWorld : public ServersWorld {
         if (group.is_awaited && !pipeline_.internal_topics.contains(topic) &&
             std::ranges::count(written, "topic " + topic, &report::Flow::to) == 0)
           lines.push_back(
-              format("group {} has read no record: nothing was written to the topic \"{}\"",
+              Phrase("group {} has read no record: nothing was written to the topic \"{}\"",
                      group.workload.config.at("group.id"), topic));
       }
     }
@@ -191,10 +192,10 @@ class RealWorld : public ServersWorld {
     auto all = ledger_->flows(has_settled);
     all.push_back(
         {.kind = report::PipelineStage::outside,
-         .from = "the real servers",
-         .to = "their inner state",
+         .from = Phrase("the real servers"),
+         .to = Phrase("their inner state"),
          .unit = "record",
-         .not_checked = format("{} need a model: {}",
+         .not_checked = Phrase("{} need a model: {}",
                                report::counted(std::ssize(skipped_checkers_), "checker"),
                                joined({skipped_checkers_.begin(), skipped_checkers_.end()}))});
     return all;
@@ -228,8 +229,8 @@ class RealWorld : public ServersWorld {
         link.state = report::LinkState::failed;
         link.error = seen->second.error;
       } else if (!link.error.empty()) {
-        link.state = link.error.starts_with("FAILED") ? report::LinkState::failed
-                                                      : report::LinkState::waiting;
+        link.state = link.error.text().starts_with("FAILED") ? report::LinkState::failed
+                                                             : report::LinkState::waiting;
       }
     }
     return all;
@@ -257,10 +258,10 @@ class RealWorld : public ServersWorld {
     std::vector<Pending> all;
     for (const auto& [name, partition] : seen_->cluster.partitions) {
       if (partition.terms.back().isr.size() < partition.replicas.size())
-        all.push_back({format("a replica of {} is not in sync", name), "K-INV-80"});
+        all.push_back({Phrase("a replica of {} is not in sync", name), "K-INV-80"});
     }
     if (const auto waiting = waiting_connector({}); !waiting.empty())
-      all.push_back({"the connectors have not started", {}, waiting});
+      all.push_back({Phrase("the connectors have not started"), {}, waiting});
     if (std::ranges::none_of(connectors_.declared, &PlacedConnector::is_source)) return all;
     // A client cannot see a worker store its offsets, but the worker does so once in each interval.
     // Heartbeats never let the topics come to rest, so the wait has a limit.
@@ -269,20 +270,20 @@ class RealWorld : public ServersWorld {
     const auto last_write =
         std::clamp(ledger_->last_write(), *warm_up_began_, *warm_up_began_ + 3 * interval);
     if (const auto left = last_write + interval - simulation_.now(); left > Duration::zero())
-      all.push_back({format("the sources store their offsets within {}", to_text(left)), {}});
+      all.push_back({Phrase("the sources store their offsets within {}", left), {}});
     return all;
   }
 
   /// Why no workload can run; empty if they can.
-  std::string failure() const {
+  Phrase failure() const {
     for (const auto& servers : servers_) {
       if (!servers->failure().empty()) return servers->failure();
     }
     if (!operator_->refused.empty()) return operator_->refused;
     if (!seen_->refusal.empty() || has_started_) return seen_->refusal;
     for (const auto& [name, state] : seen_->connectors) {
-      if (state.trouble.starts_with("FAILED"))
-        return format("connector {} is {}", name, state.trouble);
+      if (state.trouble.text().starts_with("FAILED"))
+        return Phrase("connector {} is {}", name, state.trouble);
     }
     return {};
   }
@@ -296,19 +297,19 @@ class RealWorld : public ServersWorld {
   }
 
   /// The first connector that was not seen running since then, with the reason; empty if all were.
-  std::string waiting_connector(Instant since) const {
+  Phrase waiting_connector(Instant since) const {
     for (const auto& name : plan_.operations.names) {
       if (plan_.is_taken_over(name)) continue;
       const auto state = seen_->connectors.find(name);
       if (state == seen_->connectors.end() || state->second.at < since)
-        return format("no worker reports on connector {}", name);
+        return Phrase("no worker reports on connector {}", name);
       if (!state->second.trouble.empty())
-        return format("connector {}: {}", name, state->second.trouble);
+        return Phrase("connector {}: {}", name, state->second.trouble);
     }
     return {};
   }
 
-  std::string crash_loop() const {
+  Phrase crash_loop() const {
     for (const auto& servers : servers_) {
       if (servers->has_crash_loop()) return servers->failure();
     }
@@ -349,11 +350,11 @@ class RealWorld : public ServersWorld {
              known->second.terms.back().since >= seen_->end.read_at;
     };
     if (end.read_at < std::max(*healed_at_, due) || std::ranges::any_of(end.logs, is_outdated))
-      return all.push_back({"the topics have not been read back", "K-INV-81", end.trouble});
+      return all.push_back({Phrase("the topics have not been read back"), "K-INV-81", end.trouble});
     // A program's transaction may stay ongoing for its whole timeout, but not after it has ended.
     for (const auto& [where, open] : end.open_transactions) {
       if (!plan_.is_served || open.ended)
-        all.push_back({.line = "a transaction is open in " + where.first,
+        all.push_back({.line = Phrase("a transaction is open in {}", where.first),
                        .clause = "K-INV-91",
                        .partition = where.first});
     }
@@ -364,23 +365,24 @@ class RealWorld : public ServersWorld {
         const auto& read = ledger_->groups().of(id, partition);
         if (read.reader.empty() || read.position < log.visible_end() ||
             (read.position > log.end && simulation_.now() < *healed_at_ + connector_silence))
-          all.push_back({format("group {} is at offset {} of {} in {}", id, read.position, log.end,
+          all.push_back({Phrase("group {} is at offset {} of {} in {}", id, read.position, log.end,
                                 partition),
-                         "K-INV-81", read.reader.empty() ? "no member has the partition" : ""});
+                         "K-INV-81",
+                         read.reader.empty() ? Phrase("no member has the partition") : ""});
       }
     }
     if (std::ranges::any_of(consumers_.progress(), &Progress::is_processing))
-      all.push_back({"a consumer is still processing records", "K-INV-81"});
+      all.push_back({Phrase("a consumer is still processing records"), "K-INV-81"});
   }
 
   void add_pending_connectors(std::vector<Pending>& all) const {
     if (const auto waiting = waiting_connector(*healed_at_ + connector_recovery); !waiting.empty())
-      return all.push_back({"the connectors have not recovered", {}, waiting});
+      return all.push_back({Phrase("the connectors have not recovered"), {}, waiting});
     for (const auto& [group, state] : seen_->end.sink_groups) {
       if (!state.is_stable && plan_.halted.empty()) last_rebalance_ = simulation_.now();
     }
     const auto quiet = simulation_.now() - std::max(ledger_->last_write(), last_rebalance_);
-    if (quiet < 6s) return all.push_back({"the connectors are still at work", {}});
+    if (quiet < 6s) return all.push_back({Phrase("the connectors are still at work"), {}});
     if (compared_at_ != seen_->end.read_at) compared_ = ledger_->flows(true);
     compared_at_ = seen_->end.read_at;
     for (const auto& flow : compared_) {
@@ -391,7 +393,7 @@ class RealWorld : public ServersWorld {
                                  flow.kind == report::PipelineStage::copy ||
                                  flow.kind == report::PipelineStage::leads_to);
         if (may_change && (cause.harm == report::Harm::outage || quiet < connector_silence))
-          all.push_back({format("{} has {} that {} lacks", flow.from,
+          all.push_back({Phrase("{} has {} that {} lacks", flow.from,
                                 report::counted(cause.count, flow.unit), flow.to),
                          {},
                          cause.why});

@@ -7,6 +7,7 @@
 #include "reports/plain_text.h"
 #include "scenarios/common/nodes.h"
 #include "sim/base/contains.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 #include "sim/injector.h"
 #include "sim/simulation.h"
@@ -60,9 +61,9 @@ class RecoveryChecker : public Checker {
 
   void at_end(const Ending& ending, Findings& findings) override {
     if (const auto& broken = link_->watch->breakage()) {
-      findings.violation(broken->clause, format("{}: {}", broken->line, broken->why));
+      findings.violation(broken->clause, Phrase("{}: {}", broken->line, broken->why));
     } else if (ending.pending.empty()) {
-      findings.promise("K-INV-80", "all brokers serve, and all replicas are in sync");
+      findings.promise("K-INV-80", Phrase("all brokers serve, and all replicas are in sync"));
     }
   }
 
@@ -83,8 +84,8 @@ RecoveryWatch::RecoveryWatch(sim::Simulation& simulation, const KafkaPlan& plan,
 void RecoveryWatch::healed(const std::set<std::string>& gone) {
   healed_at_ = last_healthy_ = last_unhealthy_ = simulation_.now();
   gone_ = gone;
-  if (!plan_.commands.empty()) lasting_fault_ = "a command may have changed the cluster";
-  if (!gone.empty()) lasting_fault_ = *gone.begin() + " stays down";
+  if (!plan_.commands.empty()) lasting_fault_ = Phrase("a command may have changed the cluster");
+  if (!gone.empty()) lasting_fault_ = Phrase("{} stays down", *gone.begin());
   const auto& injector = simulation_.injector();
   for (const auto& struck : injector.struck()) {
     const auto* step = sim::find_step(injector.plan(), struck.step);
@@ -100,7 +101,7 @@ std::vector<Pending> RecoveryWatch::pending_brokers() const {
     // One that was paused says that it is alive until it has caught up with the controller.
     if (!gone_.contains(node) &&
         (serving == cluster.last_serving.end() || serving->second < healed_at_ + 1s))
-      all.push_back({node + " is not serving", "K-INV-80"});
+      all.push_back({Phrase("{} is not serving", node), "K-INV-80"});
   }
   for (const auto& [name, partition] : cluster.partitions) {
     const auto& term = partition.terms.back();
@@ -108,9 +109,9 @@ std::vector<Pending> RecoveryWatch::pending_brokers() const {
       return !contains(term.isr, broker) && !gone_.contains(broker_node(broker));
     };
     if (term.leader == kafka::no_broker) {
-      all.push_back({name + " has no leader", "K-INV-80"});
+      all.push_back({Phrase("{} has no leader", name), "K-INV-80"});
     } else if (std::ranges::any_of(partition.replicas, is_missing)) {
-      all.push_back({format("{} has {} of {} replicas in sync", name, term.isr.size(),
+      all.push_back({Phrase("{} has {} of {} replicas in sync", name, term.isr.size(),
                             partition.replicas.size()),
                      "K-INV-80"});
       all.back().partition = name;
@@ -119,13 +120,13 @@ std::vector<Pending> RecoveryWatch::pending_brokers() const {
   return all;
 }
 
-void RecoveryWatch::look(const std::string& crash_loop) {
+void RecoveryWatch::look(const Phrase& crash_loop) {
   const auto now = simulation_.now();
   const auto pending = pending_brokers();
   (pending.empty() ? last_healthy_ : last_unhealthy_) = now;
   if (breakage_ || !lasting_fault_.empty()) return;
   if (!crash_loop.empty()) {
-    breakage_ = {"a server keeps exiting after healing", "K-INV-80", crash_loop};
+    breakage_ = {Phrase("a server keeps exiting after healing"), "K-INV-80", crash_loop};
   } else if (pending.empty()) {
     look_at_workers();
     look_at_transactions();
@@ -135,7 +136,7 @@ void RecoveryWatch::look(const std::string& crash_loop) {
         pending, [this](const Pending& each) { return !brokers_.loss_since(each.partition, {}); });
     if (broken != pending.end())
       breakage_ = {broken->line, broken->clause,
-                   format("the cluster has not recovered {} after healing",
+                   Phrase("the cluster has not recovered {} after healing",
                           report::rounded_text(now - healed_at_))};
   }
 }
@@ -152,9 +153,9 @@ void RecoveryWatch::look_at_workers() {
     // One with an error is a dead link.
     if (simulation_.now() - std::max(state.last_running, state.last_error) >= patience &&
         !plan_.is_taken_over(name))
-      breakage_ = {format("connector {} does not run {} after healing", name,
+      breakage_ = {Phrase("connector {} does not run {} after healing", name,
                           report::rounded_text(simulation_.now() - healed_at_)),
-                   "K-INV-81", state.trouble.empty() ? "no worker answers" : state.trouble};
+                   "K-INV-81", state.trouble.empty() ? Phrase("no worker answers") : state.trouble};
   }
 }
 
@@ -170,27 +171,28 @@ void RecoveryWatch::look_at_transactions() {
     };
     const auto* transaction = brokers_.transaction_at(partition, offset);
     if (transaction == nullptr || brokers_.why_torn(*transaction)) continue;
-    const auto line =
-        format("a transaction stays open in {} from offset {}{}", partition, offset,
-               transaction->was_told_committed ? ", although its commit was acknowledged" : "");
+    const auto line = Phrase(
+        "a transaction stays open in {} from offset {}{}", partition, offset,
+        transaction->was_told_committed ? Phrase(", although its commit was acknowledged") : "");
     if (open.ended && lasts(*open.ended, catching_up)) {
       breakage_ = {line, "K-INV-91",
-                   format("its coordinator has it as {}, but the log has no marker", open.state)};
+                   Phrase("its coordinator has it as {}, but the log has no marker", open.state)};
     } else if (transaction->was_told_committed && lasts(open.since, patience_)) {
       breakage_ = {line, "K-INV-91",
-                   format("no marker was written in {} on a healthy cluster",
+                   Phrase("no marker was written in {} on a healthy cluster",
                           report::rounded_text(patience_))};
     }
   }
 }
 
-std::string RecoveryWatch::why_unproven(const Pending& pending) const {
+Phrase RecoveryWatch::why_unproven(const Pending& pending) const {
   if (!pending.why.empty()) return pending.why;
-  if (!lasting_fault_.empty()) return "it may need an operator after this: " + lasting_fault_;
+  if (!lasting_fault_.empty())
+    return Phrase("it may need an operator after this: {}", lasting_fault_);
   if (const auto loss = brokers_.loss_since(pending.partition, {})) return loss->why;
   if (simulation_.now() - healed_at_ < patience_)
-    return format("recovery may take {}; raise `settle`", report::rounded_text(patience_));
-  return "the real servers do not show why";
+    return Phrase("recovery may take {}; raise `settle`", report::rounded_text(patience_));
+  return Phrase("the real servers do not show why");
 }
 
 Duration RecoveryWatch::failing_time(const ConnectorState& connector) const {

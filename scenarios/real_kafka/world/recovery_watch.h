@@ -9,6 +9,7 @@
 #include "harness/scenario/kit.h"
 #include "scenarios/real_kafka/ledger/observed_brokers.h"
 #include "scenarios/real_kafka/world/observer.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::real {
 
@@ -22,12 +23,12 @@ class RecoveryWatch {
   /// The brokers that do not serve, and the partitions that lack a leader or a replica.
   std::vector<Pending> pending_brokers() const;
   /// Call often after healing. `crash_loop` names a server that keeps exiting, or is empty.
-  void look(const std::string& crash_loop);
+  void look(const Phrase& crash_loop);
 
   /// The first thing found that will not recover, although it should.
   const std::optional<Pending>& breakage() const { return breakage_; }
   /// Why that work may still be pending on correct servers.
-  std::string why_unproven(const Pending& pending) const;
+  Phrase why_unproven(const Pending& pending) const;
   /// For how long the connector has kept failing on a healthy cluster; zero if it has recovered.
   Duration failing_time(const ConnectorState& connector) const;
 
@@ -43,7 +44,7 @@ class RecoveryWatch {
   Duration patience_;
   Instant healed_at_{};
   std::set<std::string> gone_;
-  std::string lasting_fault_;  // that healing does not undo
+  Phrase lasting_fault_;  // that healing does not undo
   Instant last_healthy_{};
   Instant last_unhealthy_{};
   std::optional<Pending> breakage_;

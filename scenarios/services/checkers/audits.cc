@@ -14,6 +14,7 @@
 #include "scenarios/services/excuses.h"
 #include "scenarios/services/facts.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -21,12 +22,12 @@ namespace logquake::scenario {
 namespace {
 
 /// "1, 2, 3 and 9 more".
-std::string some_of(std::vector<std::string> rows) {
+Phrase some_of(std::vector<std::string> rows) {
   constexpr std::size_t most = 5;  // chosen
   const auto more = rows.size() - std::min(rows.size(), most);
   rows.resize(rows.size() - more);
   for (auto& row : rows) row = format("({})", row);
-  return joined(rows) + (more > 0 ? format(" and {} more", more) : "");
+  return joined(rows) + (more > 0 ? Phrase(" and {} more", more) : "");
 }
 
 std::vector<std::string> only_in(std::vector<std::string> rows,
@@ -51,19 +52,20 @@ class AuditChecker : public Checker {
       facts_.push_back(found->second.second);
       return &found->second.first.rows;
     }
-    findings.doubt(report::DoubtKind::not_checked,
-                   found == read_.end()
-                       ? "the system never became idle, so the final check did not read " + source
-                       : found->second.first.sentence());
+    findings.doubt(
+        report::DoubtKind::not_checked,
+        found == read_.end()
+            ? Phrase("the system never became idle, so the final check did not read {}", source)
+            : Phrase(found->second.first.sentence()));
     return nullptr;
   }
 
   void accuse(Findings& findings, const std::set<std::string>& topics, std::string clause,
-              std::string message) {
+              Phrase message) {
     losses_.accuse(findings, topics, std::move(clause), std::move(message), facts_);
   }
 
-  void report_reordering(Findings& findings, const std::string& topic, std::string message) {
+  void report_reordering(Findings& findings, const std::string& topic, Phrase message) {
     KafkaLosses::judge(
         findings,
         {"S-INV-54", Harm::reordering, std::move(message), {report::topic_scope(topic)}, 1, facts_},
@@ -85,20 +87,22 @@ class QueryHolds : public AuditChecker {
     const auto* expected =
         promise_.same_as.empty() ? &promise_.gives : rows_of(promise_.same_as, findings);
     if (rows == nullptr || expected == nullptr) return;
-    const auto says = promise_.says.empty() ? promise_.source : promise_.says;
+    const auto says =
+        promise_.says.empty() ? Phrase(promise_.source) : Phrase::translatable(promise_.says);
     const auto surplus = only_in(*rows, *expected);
     const auto missing = only_in(*expected, *rows);
     if (!surplus.empty() || !missing.empty()) {
-      const auto* finds = missing.empty() ? "returns extra rows: " : "returns ";
+      const Phrase finds = missing.empty() ? Phrase("returns extra rows: ") : Phrase("returns ");
       const auto found = surplus.empty() ? "" : finds + some_of(surplus);
-      const auto lacks = missing.empty()
-                             ? ""
-                             : (found.empty() ? "is missing " : " instead of ") + some_of(missing);
+      const auto lacks =
+          missing.empty()
+              ? ""
+              : (found.empty() ? Phrase("is missing ") : Phrase(" instead of ")) + some_of(missing);
       return accuse(findings, promise_.topics, promise_.clause,
-                    format("\"{}\" does not hold: the query {}{}", says, found, lacks));
+                    Phrase("\"{}\" does not hold: the query {}{}", says, found, lacks));
     }
     if (rows->empty() && !promise_.same_as.empty())
-      return findings.unknown(format("\"{}\": both queries return no rows", says));
+      return findings.unknown(Phrase("\"{}\": both queries return no rows", says));
     findings.promise(promise_.clause, says);
   }
 
@@ -136,7 +140,7 @@ class EventsFollowCommits : public AuditChecker {
         findings.breach(
             {"S-INV-54",
              Harm::duplicates,
-             format("an event is in {} twice, with the same {}", events_.topic, events_.field),
+             Phrase("an event is in {} twice, with the same {}", events_.topic, events_.field),
              {report::topic_scope(events_.topic)}},
             {may_repeat_ ? &excuses::repeated_event : nullptr});
         continue;
@@ -146,21 +150,21 @@ class EventsFollowCommits : public AuditChecker {
       if (const auto last = std::exchange(last_of_key[record.substr(0, tab)], number);
           is_ordered_ && last > number)
         report_reordering(findings, events_.topic,
-                          format("for key {} of {}, {} comes after {}", record.substr(0, tab),
+                          Phrase("for key {} of {}, {} comes after {}", record.substr(0, tab),
                                  events_.topic, id, last));
     }
     const auto lost = only_in(*rows, events);
     const auto phantoms = only_in(events, *rows);
     if (!lost.empty())
       accuse(findings, {events_.topic}, "S-INV-54",
-             format("{} rows were committed, but {} has no event for them: {}", lost.size(),
+             Phrase("{} rows were committed, but {} has no event for them: {}", lost.size(),
                     events_.topic, some_of(lost)));
     if (!phantoms.empty())
       accuse(findings, {}, "S-INV-54",
-             format("{} has {} events for rows that were never committed: {}", events_.topic,
+             Phrase("{} has {} events for rows that were never committed: {}", events_.topic,
                     phantoms.size(), some_of(phantoms)));
-    if (rows->empty()) return findings.unknown("nothing was committed: " + rows_);
-    findings.promise("S-INV-54", format("{} committed rows match the events in {}", rows->size(),
+    if (rows->empty()) return findings.unknown(Phrase("nothing was committed: {}", rows_));
+    findings.promise("S-INV-54", Phrase("{} committed rows match the events in {}", rows->size(),
                                         events_.topic));
   }
 

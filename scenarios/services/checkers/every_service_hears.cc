@@ -18,7 +18,7 @@
 #include "scenarios/services/excuses.h"
 #include "scenarios/services/views/handled_records.h"
 #include "sim/base/contains.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -82,10 +82,10 @@ class EveryServiceHears : public Checker {
       for (const auto& listener : service.listeners)
         doubt_acknowledgements(service, listener, findings);
     }
-    if (by_service_.empty()) return findings.unknown("no listener has handled a record");
+    if (by_service_.empty()) return findings.unknown(Phrase("no listener has handled a record"));
     findings.promise(
         "S-INV-52",
-        format("{} records were handled by the services that listen to them", by_service_.size()));
+        Phrase("{} records were handled by the services that listen to them", by_service_.size()));
   }
 
  private:
@@ -97,7 +97,7 @@ class EveryServiceHears : public Checker {
       findings.breach(
           {"S-INV-52",
            Harm::loss,
-           format("{} skips a record that it failed to process: {}", handled.service, handled.why),
+           Phrase("{} skips a record that it failed to process: {}", handled.service, handled.why),
            {report::topic_scope(topic_part(handled.partition)), report::group_scope(handled.group)},
            1,
            {id}},
@@ -126,13 +126,15 @@ class EveryServiceHears : public Checker {
         {"S-LSN-1",
          Harm::duplicates,
          is_committed
-             ? format("{} processes {} again, although it has committed that offset", began.service,
+             ? Phrase("{} processes {} again, although it has committed that offset", began.service,
                       began.what)
-             : format("{} processes a record of {} again, because its offset was not committed{}",
-                      began.service, topic,
-                      service.is_transactional()
-                          ? "; the Kafka transaction does not roll back database writes or calls"
-                          : ""),
+             : Phrase(
+                   "{} processes a record of {} again, because its offset was not committed{}",
+                   began.service, topic,
+                   service.is_transactional()
+                       ? Phrase(
+                             "; the Kafka transaction does not roll back database writes or calls")
+                       : ""),
          {report::topic_scope(topic), report::group_scope(group)},
          1,
          {first->second, fact}},
@@ -149,7 +151,7 @@ class EveryServiceHears : public Checker {
         return;
     }
     findings.violation("K-INV-56",
-                       format("{} commits the transaction for offset {} of {} without that offset",
+                       Phrase("{} commits the transaction for offset {} of {} without that offset",
                               handled.service, handled.offset, handled.partition));
   }
 
@@ -166,7 +168,7 @@ class EveryServiceHears : public Checker {
     if (handled == 0) return;
     findings.doubt(
         report::DoubtKind::not_checked,
-        format("{} has handled {} records and committed none, so a restart repeats them all: "
+        Phrase("{} has handled {} records and committed none, so a restart repeats them all: "
                "ack_mode MANUAL needs an `acknowledge` step",
                service.name, handled));
   }
@@ -181,27 +183,28 @@ class EveryServiceHears : public Checker {
     for (const auto& [offset, record] : records) {
       if (by_service_.contains({service.name, partition, offset})) continue;
       const auto missed =
-          format("{} never receives a record of {}", service.name, topic_part(partition));
+          Phrase("{} never receives a record of {}", service.name, topic_part(partition));
       if (by_group_.contains({group, partition, offset})) {
         findings.breach({"S-INV-52",
                          Harm::loss,
-                         format("{}: another service in group {} consumed it", missed, group),
+                         Phrase("{}: another service in group {} consumed it", missed, group),
                          scopes,
                          1,
                          {record.first}},
                         {&excuses::shared_group});
       } else if (offset < latest_[{group, partition}]) {
-        findings.breach({"S-INV-52",
-                         Harm::loss,
-                         missed + ": it starts at the end of the log (auto.offset.reset=latest)",
-                         scopes,
-                         1,
-                         {record.first}},
-                        {&excuses::begins_at_latest});
+        findings.breach(
+            {"S-INV-52",
+             Harm::loss,
+             Phrase("{}: it starts at the end of the log (auto.offset.reset=latest)", missed),
+             scopes,
+             1,
+             {record.first}},
+            {&excuses::begins_at_latest});
       } else if (offset < log_starts_[partition] && !given_.contains({group, partition, offset})) {
         findings.breach({"S-INV-52",
                          Harm::loss,
-                         missed + ": retention has deleted it",
+                         Phrase("{}: retention has deleted it", missed),
                          scopes,
                          1,
                          {record.first}},
@@ -213,7 +216,7 @@ class EveryServiceHears : public Checker {
             findings,
             {"S-INV-52",
              Harm::loss,
-             format("{} has never handled offset {} of {}", service.name, offset, partition),
+             Phrase("{} has never handled offset {} of {}", service.name, offset, partition),
              scopes,
              1,
              {record.first}},

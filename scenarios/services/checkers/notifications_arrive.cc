@@ -11,6 +11,7 @@
 #include "scenarios/services/checkers/checkers.h"
 #include "scenarios/services/excuses.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -50,17 +51,18 @@ class NotificationsArrive : public Checker {
         findings.breach(
             {"S-INV-55",
              Harm::loss,
-             grant ? "a device never shows a notification"
-                   : format("{} never shows {} (audience {})", name, id, device.audience),
+             grant ? Phrase("a device never shows a notification")
+                   : Phrase("{} never shows {} (audience {})", name, id, device.audience),
              {},
              1,
              {fact}},
             grant);
       }
     }
-    if (due == 0) return findings.unknown("nothing was emitted or pushed to any device's audience");
+    if (due == 0)
+      return findings.unknown(Phrase("nothing was emitted or pushed to any device's audience"));
     findings.promise("S-INV-55",
-                     format("devices have shown {} of {} notifications", shown_.size(), due));
+                     Phrase("devices have shown {} of {} notifications", shown_.size(), due));
   }
 
  private:
@@ -82,14 +84,16 @@ class NotificationsArrive : public Checker {
         service.listeners, [](const auto& each) { return each.group_on("") != each.group; });
     if (given_up_.contains(name))
       return {&excuses::missed_notification,
-              "its EventSource stopped reconnecting after a response other than 200"};
+              Phrase("its EventSource stopped reconnecting after a response other than 200")};
     if (service.instances > 1 && !reaches_all)
-      return {&excuses::other_instance, "the device is connected to another instance, or to none"};
+      return {&excuses::other_instance,
+              Phrase("the device is connected to another instance, or to none")};
     if (service.replay.empty())
-      return {&excuses::missed_notification, "it was not connected, and nothing is replayed"};
+      return {&excuses::missed_notification,
+              Phrase("it was not connected, and nothing is replayed")};
     if (!is_in_order)
       return {&excuses::missed_notification,
-              "ids were not assigned in commit order, so the replay skips one"};
+              Phrase("ids were not assigned in commit order, so the replay skips one")};
     return {};
   }
 
@@ -120,7 +124,7 @@ class SameOrderForAll : public Checker {
       if (there->second < latest) {
         findings.violation(
             "S-INV-54",
-            format("in audience {}, {} shows {} after {}, but {} shows them in the opposite order",
+            Phrase("in audience {}, {} shows {} after {}, but {} shows them in the opposite order",
                    received->audience, received->device, received->id, id, device),
             {there->second, latest});
       }
@@ -132,10 +136,11 @@ class SameOrderForAll : public Checker {
   }
 
   void at_end(const Ending& /*ending*/, Findings& findings) override {
-    if (compared_ == 0) return findings.unknown("no two devices have shown the same message");
+    if (compared_ == 0)
+      return findings.unknown(Phrase("no two devices have shown the same message"));
     findings.promise(
         "S-INV-54",
-        format("{} comparisons found two devices showing messages in the same order", compared_));
+        Phrase("{} comparisons found two devices showing messages in the same order", compared_));
   }
 
  private:

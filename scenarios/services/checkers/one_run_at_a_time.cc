@@ -14,7 +14,7 @@
 #include "models/scheduling/facts.h"
 #include "scenarios/services/checkers/checkers.h"
 #include "scenarios/services/excuses.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -57,7 +57,7 @@ class OneRunAtATime : public Checker {
   }
 
   void at_end(const Ending& /*ending*/, Findings& findings) override {
-    findings.promise("S-INV-40", format("{} job runs were checked against their locks", runs_));
+    findings.promise("S-INV-40", Phrase("{} job runs were checked against their locks", runs_));
   }
 
  private:
@@ -95,27 +95,27 @@ class OneRunAtATime : public Checker {
               ? other.tick == now.tick
               : other.instance != now.instance && event.at - *other.began < period / 2;
       if (overlaps)
-        tell("S-INV-40", "runs twice concurrently", excuse(job, other, now, true), other, now,
-             findings);
+        tell("S-INV-40", Phrase("runs twice concurrently"), excuse(job, other, now, true), other,
+             now, findings);
       if (repeats)
-        tell("S-INV-41", "runs twice in one period", excuse(job, other, now, false), other, now,
-             findings);
+        tell("S-INV-41", Phrase("runs twice in one period"), excuse(job, other, now, false), other,
+             now, findings);
     }
   }
 
-  static void tell(std::string clause, std::string_view what, const Grant& excuse,
+  static void tell(std::string clause, const Phrase& what, const Grant& excuse,
                    const Attempt& first, const Attempt& second, Findings& findings) {
     if (excuse)
       return findings.breach({std::move(clause),
                               Harm::double_runs,
-                              format("{} {}", first.job, what),
+                              Phrase("{} {}", first.job, what),
                               {},
                               1,
                               {first.fact, second.fact}},
                              excuse);
     findings.violation(
         std::move(clause),
-        format("{} {}, on {} and on {}", first.job, what, first.instance, second.instance),
+        Phrase("{} {}, on {} and on {}", first.job, what, first.instance, second.instance),
         {first.fact});
   }
 
@@ -124,31 +124,34 @@ class OneRunAtATime : public Checker {
     if (job.quartz) {
       if (!recovered_.contains(first.instance) && !recovered_.contains(second.instance)) return {};
       return {&excuses::quartz_recovery,
-              "Quartz considered an instance dead and recovered its firing"};
+              Phrase("Quartz considered an instance dead and recovered its firing")};
     }
     if (!job.lock)
-      return {&excuses::no_lock, "it has no lock, and every instance has its own scheduler"};
+      return {&excuses::no_lock,
+              Phrase("it has no lock, and every instance has its own scheduler")};
     const auto& lock = *job.lock;
-    if (is_lock_edited_) return {&excuses::deleted_lock, "its lock's row was deleted"};
+    if (is_lock_edited_) return {&excuses::deleted_lock, Phrase("its lock's row was deleted")};
     if (!job.trigger.cron && !overlaps)
-      return {&excuses::own_periods, "each instance counts its periods from its own start"};
+      return {&excuses::own_periods, Phrase("each instance counts its periods from its own start")};
     // Timestamps have milliseconds.
     const auto apart = *second.began - std::min(first.due, second.due) + 2ms;
     const auto holds_for = overlaps ? lock.at_most_for : lock.at_least_for;
     if (overlaps && apart >= holds_for)
       return {&excuses::expired_lock,
-              "the run, including pauses, lasted longer than lockAtMostFor"};
+              Phrase("the run, including pauses, lasted longer than lockAtMostFor")};
     const auto skew =
         lock.uses_database_time ? Duration() : std::chrono::abs(second.skew - first.skew);
     if (!overlaps && apart >= holds_for)
       return {&excuses::short_lock,
-              "the instances' triggers are further apart than lockAtLeastFor"};
+              Phrase("the instances' triggers are further apart than lockAtLeastFor")};
     const auto is_set = [this](const std::string& node) { return set_clocks_.contains(node); };
     if (apart + skew >= holds_for ||
         (lock.uses_database_time && std::ranges::any_of(databases_, is_set)))
-      return {&excuses::skewed_clock, "the lock had expired according to the clock that it uses"};
+      return {&excuses::skewed_clock,
+              Phrase("the lock had expired according to the clock that it uses")};
     if (has_stale_release(lock, first, second))
-      return {&excuses::stale_release, "an earlier run released a lock that it no longer held"};
+      return {&excuses::stale_release,
+              Phrase("an earlier run released a lock that it no longer held")};
     return {};
   }
 

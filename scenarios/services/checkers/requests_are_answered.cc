@@ -9,7 +9,7 @@
 #include "scenarios/services/checkers/checkers.h"
 #include "scenarios/services/excuses.h"
 #include "scenarios/services/facts.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -34,16 +34,17 @@ class RequestsAreAnswered : public Checker {
       if (findings.unknowns().empty())
         findings.doubt(
             report::DoubtKind::unexplained,
-            format("{} failed, although no fault had been injected and no handler had failed: {}",
+            Phrase("{} failed, although no fault had been injected and no handler had failed: {}",
                    answered->request, answered->why));
       return;
     }
     findings.breach(
         {"S-PAT-50",
          Harm::outage,
-         format("a request to {} {}: {}", answered->request.substr(0, answered->request.find(' ')),
-                answered->outcome == "failed" ? "fails" : "may or may not have been executed",
-                answered->why),
+         Phrase(
+             "a request to {} {}: {}", answered->request.substr(0, answered->request.find(' ')),
+             answered->outcome == "failed" ? "fails" : Phrase("may or may not have been executed"),
+             answered->why),
          {},
          1,
          {event.id}},
@@ -51,9 +52,9 @@ class RequestsAreAnswered : public Checker {
   }
 
   void at_end(const Ending& /*ending*/, Findings& findings) override {
-    if (requests_ == 0) return findings.unknown("no request was made");
+    if (requests_ == 0) return findings.unknown(Phrase("no request was made"));
     findings.promise("S-PAT-50",
-                     format("of {} requests, {} succeeded, {} failed and {} have an unknown "
+                     Phrase("of {} requests, {} succeeded, {} failed and {} have an unknown "
                             "outcome; callers waited {} ms in total, at most {} ms",
                             requests_, outcomes_["ok"], outcomes_["failed"], outcomes_["unknown"],
                             waited_ / 1ms, longest_ / 1ms));

@@ -5,7 +5,7 @@
 #include "models/services/facts.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/services/excuses.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 namespace {
@@ -18,7 +18,7 @@ void note_effect(TopicReader& reader, const PartitionRecords& records,
     return reader.note_effect(records, number);
   reader.note_no_effect(records, number,
                         {Column::removed, causes::handler_stop,
-                         "the handler stopped before it had any effect", fact});
+                         Phrase("the handler stopped before it had any effect"), fact});
 }
 
 std::optional<Outcome> repeat_in(const services::RecordHandled& handled,
@@ -26,13 +26,13 @@ std::optional<Outcome> repeat_in(const services::RecordHandled& handled,
                                  sim::EventId fact) {
   if (!handled.repeated_after.empty())
     return Outcome{Column::duplicated, causes::repeated_attempt,
-                   format("the handler wrote, then failed with \"{}\", and its retry wrote again",
+                   Phrase("the handler wrote, then failed with \"{}\", and its retry wrote again",
                           handled.repeated_after),
                    fact};
   if (!stored || handled.was_ignored) return std::nullopt;
   return Outcome{
       Column::duplicated, causes::repeated_send,
-      format("the handler's send to {} failed with {} although the broker stored it, and "
+      Phrase("the handler's send to {} failed with {} although the broker stored it, and "
              "its retry sent it again",
              stored->partition, stored->error),
       fact};
@@ -50,9 +50,9 @@ ListenerFlows::ListenerFlows(const AppsPlan& plan, Readers& readers)
       const auto isolation = listener.consumer.find("isolation.level");
       for (const auto& node : service.nodes()) {
         for (const auto& topic : listener.topics) {
-          auto& reader = readers.add({report::PipelineStage::listener, "service " + service.name,
-                                      listener.group_on(node), topic,
-                                      commits_early ? causes::auto_commit : causes::none});
+          auto& reader = readers.add({report::PipelineStage::listener,
+                                      Phrase("service {}", service.name), listener.group_on(node),
+                                      topic, commits_early ? causes::auto_commit : causes::none});
           reader.is_transactional = service.is_transactional() && listener.only_sends;
           reader.reads_committed =
               isolation != listener.consumer.end() && isolation->second == "read_committed";
@@ -83,13 +83,13 @@ void ListenerFlows::on_fact(const sim::TraceEvent& event) {
     const auto repeat =
         repeat_in(*handled, failed_sends_.take_stored(*handled, readers_.topics()), event.id);
     readers_.visit(handled->group, handled->partition, [&](TopicReader& reader, Records records) {
-      const auto drop = [&](Column column, AllowedBy allowed_by, std::string why) {
+      const auto drop = [&](Column column, AllowedBy allowed_by, Phrase why) {
         reader.drop(records, handled->offset,
                     {column, std::move(allowed_by), std::move(why), event.id});
       };
       if (reader.options().to != "service " + handled->service) {
         drop(Column::lost, {excuses::shared_group, "group.id=" + handled->group},
-             format("{} is in the same group and consumed them", handled->service));
+             Phrase("{} is in the same group and consumed them", handled->service));
       } else if (handled->outcome == "done") {
         reader.process(records, handled->offset);
         note_effect(reader, records, *handled, event.id);
@@ -99,10 +99,10 @@ void ListenerFlows::on_fact(const sim::TraceEvent& event) {
         uncommitted_[began_[handled->producer]] = *handled;
       } else if (handled->outcome == "dead-lettered") {
         drop(Column::removed, causes::dead_letter_topic,
-             format("they are stored in {}.DLT", records.topic));
+             Phrase("they are stored in {}.DLT", records.topic));
       } else {
         drop(Column::lost, causes::no_dead_letter_topic,
-             "the handler failed on every attempt, and the listener skipped them");
+             Phrase("the handler failed on every attempt, and the listener skipped them"));
       }
     });
   } else if (const auto* rewound = event.as<services::ListenerRewound>()) {

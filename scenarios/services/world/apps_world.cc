@@ -22,6 +22,7 @@
 #include "scenarios/services/ledger/listener_flows.h"
 #include "scenarios/services/workloads/visitors.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/injector.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -144,16 +145,16 @@ class AppsWorld : public World {
 
   bool is_ready() const override { return preparing().empty(); }
 
-  std::string preparing() const override {
+  Phrase preparing() const override {
     for (const auto& service : plan_.services) {
       for (const auto& node : service.nodes()) {
-        if (!view_->ready.contains(node)) return node + " is starting";
+        if (!view_->ready.contains(node)) return Phrase("{} is starting", node);
         if (view_->fenced.contains(node)) continue;
         int consumers = 0;
         for (const auto& listener : service.listeners) {
           for (std::int64_t each = 0; each < listener.concurrency; ++each) {
             if (!view_->members.contains(format("{}-listener-{}", node, ++consumers)))
-              return node + " is joining its group";
+              return Phrase("{} is joining its group", node);
           }
         }
       }
@@ -161,7 +162,7 @@ class AppsWorld : public World {
     if (!plan_.discovery) return {};
     const auto left = view_->last_start + plan_.discovery->response_cache +
                       plan_.discovery->fetch_every + 1s - now();
-    return left > Duration::zero() ? format("service discovery needs up to {} s more", left / 1s)
+    return left > Duration::zero() ? Phrase("service discovery needs up to {} s more", left / 1s)
                                    : "";
   }
 
@@ -211,12 +212,12 @@ class AppsWorld : public World {
     if (!*is_at_rest_) {
       auto all = unrest();
       if (all.empty() && platform_.is_at_rest())
-        all.push_back({"the services do not become idle", "S-INV-52"});
+        all.push_back({Phrase("the services do not become idle"), "S-INV-52"});
       return all;
     }
     if (!auditor_->is_finished)
-      return {{"the final check is still reading", {}, auditor_->trouble}};
-    if (!are_finished(devices_)) return {{"a device cannot connect", "S-INV-55"}};
+      return {{Phrase("the final check is still reading"), {}, auditor_->trouble}};
+    if (!are_finished(devices_)) return {{Phrase("a device cannot connect"), "S-INV-55"}};
     // Kafka Streams may have written more since. Jobs never stop writing.
     return has_jobs() ? std::vector<Pending>() : unrest();
   }
@@ -237,38 +238,39 @@ class AppsWorld : public World {
         const auto deciding =
             is_by_database ? std::vector{service.database->address.host} : service.nodes();
         if (job.lock && view_->is_lock_deleted) {
-          all.push_back(dead_end({line_of(job), {}}, excuses::deleted_lock,
-                                 "its lock row was deleted, and running instances only update the "
-                                 "row, never insert it again"));
+          all.push_back(
+              dead_end({line_of(job), {}}, excuses::deleted_lock,
+                       Phrase("its lock row was deleted, and running instances only update the "
+                              "row, never insert it again")));
         } else if (std::ranges::any_of(deciding, [this](const auto& node) {
                      return view_->set_clocks.contains(node);
                    })) {
-          all.push_back(
-              dead_end({line_of(job), {}}, excuses::skewed_clock,
-                       "a clock that the job uses jumped, so its next run is in the future"));
+          all.push_back(dead_end(
+              {line_of(job), {}}, excuses::skewed_clock,
+              Phrase("a clock that the job uses jumped, so its next run is in the future")));
         }
       }
     }
     return all;
   }
 
-  std::vector<std::string> idle() const override {
-    std::vector<std::string> lines;
+  std::vector<Phrase> idle() const override {
+    std::vector<Phrase> lines;
     for (std::size_t at = 0; at < callers_.size(); ++at) {
       if (callers_[at]->done_so_far == 0)
         lines.push_back(
-            format("no request of client-{} succeeded: {}", at + 1, callers_[at]->trouble));
+            Phrase("no request of client-{} succeeded: {}", at + 1, callers_[at]->trouble));
     }
     for (const auto& service : plan_.services) {
       if (view_->failures.contains(service.name) && !view_->successes.contains(service.name)) {
         const auto& failure = view_->failures[service.name];
         lines.push_back(failure.empty()
-                            ? format("no handler of {} has run", service.name)
-                            : format("every handler call of {} failed: {}", service.name, failure));
+                            ? Phrase("no handler of {} has run", service.name)
+                            : Phrase("every handler call of {} failed: {}", service.name, failure));
       }
       for (const auto& [job, handler] : service.jobs) {
         if (view_->runs[job.name] == 0)
-          lines.push_back(format("the job {} has never run{}{}", job.name,
+          lines.push_back(Phrase("the job {} has never run{}{}", job.name,
                                  view_->skips[job.name].empty() ? "" : ": ",
                                  view_->skips[job.name]));
       }
@@ -280,7 +282,7 @@ class AppsWorld : public World {
     std::vector<report::Timing> all;
     for (std::size_t at = 0; at < callers_.size(); ++at)
       all.push_back(
-          callers_[at]->writes.timing("clients", "service " + plan_.requests[at].service));
+          callers_[at]->writes.timing("clients", Phrase("service {}", plan_.requests[at].service)));
     return all;
   }
 
@@ -293,8 +295,8 @@ class AppsWorld : public World {
   }
 
  private:
-  static std::string line_of(const scheduling::Job& job) {
-    return format("the job {} has not run since the faults healed", job.name);
+  static Phrase line_of(const scheduling::Job& job) {
+    return Phrase("the job {} has not run since the faults healed", job.name);
   }
   Instant now() const { return platform_.simulation.now(); }
   bool has_jobs() const {
@@ -309,10 +311,10 @@ class AppsWorld : public World {
       for (const auto& node : service.nodes()) {
         const bool is_gone = gone_.contains(node);
         if (!is_gone && !view_->ready.contains(node))
-          all.push_back({node + " is not ready", "S-INV-52"});
+          all.push_back({Phrase("{} is not ready", node), "S-INV-52"});
         if (!is_gone && view_->working[node] > 0)
-          all.push_back(
-              {node + " is still processing", "S-INV-52", trouble, "service", service.name});
+          all.push_back({Phrase("{} is still processing", node), "S-INV-52", trouble, "service",
+                         service.name});
         for (const auto& listener : service.listeners) {
           if (listener.group_on(node) == listener.group && node != service.nodes().front())
             continue;
@@ -325,11 +327,11 @@ class AppsWorld : public World {
       }
       for (const auto& [client, made] : around_->rewound) {
         if (client.starts_with(service.name + '-') && made < around_->rewinds[service.name])
-          all.push_back({client + " has not yet rewound to the beginning", "S-INV-53"});
+          all.push_back({Phrase("{} has not yet rewound to the beginning", client), "S-INV-53"});
       }
       if (service.relay_every && around_->emptied[service.name] <= view_->last_work[service.name])
         all.push_back(
-            {format("the outbox of {} is not known to be empty", service.name), "S-INV-54"});
+            {Phrase("the outbox of {} is not known to be empty", service.name), "S-INV-54"});
       for (const auto& [job, handler] : service.jobs) {
         if (is_awaited(job) && !view_->went_on.contains(job.name))
           all.push_back({line_of(job), "S-INV-43", view_->skips[job.name]});

@@ -17,6 +17,7 @@
 #include "scenarios/streams/excuses.h"
 #include "scenarios/streams/views/task_lives.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario {
@@ -50,7 +51,7 @@ class CountsAddUp : public Checker {
     for (const auto& [name, count] : counts_)
       judge_last(std::get<0>(name), std::get<2>(name), count, findings);
     findings.promise("S-INV-5",
-                     format("{} counts are consistent with their input records and task restarts",
+                     Phrase("{} counts are consistent with their input records and task restarts",
                             counts_.size()));
   }
 
@@ -127,7 +128,7 @@ class CountsAddUp : public Checker {
       if (end <= ever - role.grace && !std::exchange(count.is_reopened, true))
         findings.breach({"S-INV-7",
                          Harm::duplicates,
-                         format("after its task moved, a record reopens a closed window of {}",
+                         Phrase("after its task moved, a record reopens a closed window of {}",
                                 life.application),
                          lives_.scopes_of(life.application),
                          1,
@@ -143,17 +144,17 @@ class CountsAddUp : public Checker {
     auto& count = count_of(emitted.life, emitted.node, key);
     if (value > count.applied && lives_.why_inexact(count.application)) {
       KafkaLosses::judge(findings,
-                         {"S-INV-5", Harm::duplicates, "a count includes aborted work",
+                         {"S-INV-5", Harm::duplicates, Phrase("a count includes aborted work"),
                           lives_.scopes_of(count.application)},
                          lives_.grant(count.application));
     } else if (value > count.applied) {
       findings.violation(role.size > 0 ? "S-INV-7" : "S-INV-5",
-                         format("{} counts {} for {}, but only {} records arrived in time",
+                         Phrase("{} counts {} for {}, but only {} records arrived in time",
                                 count.application, value, key, count.applied));
     } else if (count.last_life == emitted.life && value <= count.last && !count.is_reopened) {
       findings.violation(
           value == count.last ? "S-INV-14" : "S-INV-6",
-          format("without a restart, a task of {} forwards the count {} for {} after {}",
+          Phrase("without a restart, a task of {} forwards the count {} for {} after {}",
                  count.application, value, key, count.last),
           {count.last_fact});
     } else if (value < count.last && lives_.life(emitted.life).end == TaskLives::Life::End::open &&
@@ -162,7 +163,7 @@ class CountsAddUp : public Checker {
       findings.breach(
           {"S-INV-6",
            Harm::reordering,
-           format(
+           Phrase(
                "a count of {} decreases, because an old and a new instance of a task both wrote it",
                count.application),
            lives_.scopes_of(count.application),
@@ -181,12 +182,12 @@ class CountsAddUp : public Checker {
     const bool is_clean = history == TaskLives::History::clean;
     if (count.is_reopened || (!is_clean && !count.knows_inputs)) return;
     const auto records = is_clean ? count.applied : std::ssize(count.inputs);
-    const auto told = format("the count of {} in {} ends at {} for {} records", key,
+    const auto told = Phrase("the count of {} in {} ends at {} for {} records", key,
                              count.application, count.last, records);
     if (count.last > records && !lives_.application(count.application).is_exactly_once) {
       findings.breach({"S-INV-5",
                        Harm::duplicates,
-                       told + ": some were counted again after a crash",
+                       Phrase("{}: some were counted again after a crash", told),
                        lives_.scopes_of(count.application),
                        1,
                        {count.last_fact}},
@@ -196,7 +197,7 @@ class CountsAddUp : public Checker {
     } else if (count.last < records && history == TaskLives::History::zombie) {
       findings.breach({"S-INV-5",
                        Harm::loss,
-                       told + ": a zombie task overwrote it with older counts",
+                       Phrase("{}: a zombie task overwrote it with older counts", told),
                        lives_.scopes_of(count.application),
                        1,
                        {count.last_fact}},

@@ -6,6 +6,7 @@
 #include "models/streams/facts.h"
 #include "scenarios/streams/checkers/checkers.h"
 #include "scenarios/streams/views/committed_work.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -48,7 +49,7 @@ class TasksCommitAtomically : public Checker {
           left != open_.end())
         findings.violation(
             "S-INV-56",
-            format("a thread of {} commits its tasks, but leaves their transaction open",
+            Phrase("a thread of {} commits its tasks, but leaves their transaction open",
                    done->application),
             {left->second});
     }
@@ -56,7 +57,7 @@ class TasksCommitAtomically : public Checker {
 
   void at_end(const Ending& /*ending*/, Findings& findings) override {
     if (commits_ > 0)
-      findings.promise("S-INV-56", format("{} transactions of Kafka Streams committed the offsets "
+      findings.promise("S-INV-56", Phrase("{} transactions of Kafka Streams committed the offsets "
                                           "of exactly the input that they processed",
                                           commits_));
   }
@@ -79,9 +80,9 @@ class TasksCommitAtomically : public Checker {
       if (offset != processed[partition])
         findings.violation(
             "S-INV-56",
-            format("a transaction of {} has the results of {} up to offset {}, but commits {}",
+            Phrase("a transaction of {} has the results of {} up to offset {}, but commits {}",
                    commit.application, partition, processed[partition],
-                   offset < 0 ? "no offset for it" : format("offset {}", offset)),
+                   offset < 0 ? Phrase("no offset for it") : Phrase("offset {}", offset)),
             {transaction.began});
     }
   }

@@ -13,7 +13,7 @@
 #include "scenarios/streams/checkers/checkers.h"
 #include "scenarios/streams/excuses.h"
 #include "scenarios/streams/views/task_lives.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -36,7 +36,7 @@ class FinalResultsAreFinal : public Checker {
 
   void at_end(const Ending& /*ending*/, Findings& findings) override {
     if (!results_.empty())
-      findings.promise("S-INV-8", format("{} windows emitted their final result", results_.size()));
+      findings.promise("S-INV-8", Phrase("{} windows emitted their final result", results_.size()));
   }
 
  private:
@@ -50,7 +50,7 @@ class FinalResultsAreFinal : public Checker {
     if (role.is_buffered && !own.open.empty() && own.open.begin()->first + role.grace <= own.time) {
       findings.violation(
           "S-INV-8",
-          format(
+          Phrase(
               "the window {} is closed at stream time {}, but task {} has not emitted its result",
               own.open.begin()->second, own.time, lives_.life(saw.life).task));
     }
@@ -84,7 +84,7 @@ class FinalResultsAreFinal : public Checker {
       findings.breach(
           {"S-INV-8",
            Harm::loss,
-           format("a window of {} never emits a final result: it had expired from the store",
+           Phrase("a window of {} never emits a final result: it had expired from the store",
                   life.application),
            lives_.scopes_of(life.application),
            1,
@@ -94,12 +94,12 @@ class FinalResultsAreFinal : public Checker {
     if (is_new) return;
     // A session or a sliding window may take a record at the very time that closes it.
     if (life.is_first && role.size > 0 && lives_.history(life.task) == TaskLives::History::clean) {
-      findings.violation("S-INV-8", format("the window {} has a second final result", key),
+      findings.violation("S-INV-8", Phrase("the window {} has a second final result", key),
                          {earlier->second});
     } else {
       findings.breach({"S-INV-8",
                        Harm::duplicates,
-                       format("a window of {} has a second final result", life.application),
+                       Phrase("a window of {} has a second final result", life.application),
                        lives_.scopes_of(life.application),
                        1,
                        {earlier->second, fact}},

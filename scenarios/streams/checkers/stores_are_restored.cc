@@ -18,6 +18,7 @@
 #include "scenarios/streams/views/task_lives.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -72,11 +73,11 @@ class StoresAreRestored : public Checker {
       findings.breach(
           {"S-INV-4",
            Harm::loss,
-           format("the topology has changed, and the state in {} is no longer restored", topic),
+           Phrase("the topology has changed, and the state in {} is no longer restored", topic),
            {report::topic_scope(topic)}},
           {&excuses::renamed_store});
     if (restored_ > 0)
-      findings.promise("S-INV-4", format("{} restored stores matched their changelog", restored_));
+      findings.promise("S-INV-4", Phrase("{} restored stores matched their changelog", restored_));
   }
 
  private:
@@ -143,7 +144,7 @@ class StoresAreRestored : public Checker {
       return KafkaLosses::judge(
           findings,
           {clause, Harm::loss,
-           format("task {} restored {} up to offset {}, but offset {} was acknowledged before the "
+           Phrase("task {} restored {} up to offset {}, but offset {} was acknowledged before the "
                   "task was assigned",
                   log.task, restored.changelog, restored.to, log.needed[restored.life] - 1),
            lives_.scopes_of(log.application)},
@@ -157,9 +158,9 @@ class StoresAreRestored : public Checker {
     if (restored.digest == digest_up_to(restored.changelog, restored.to)) return;
     KafkaLosses::judge(findings,
                        {clause, Harm::loss,
-                        format("{} of task {} does not match {} up to offset {}",
-                               restored.life == 0 ? "a standby" : "the store", log.task,
-                               restored.changelog, restored.to),
+                        Phrase("{} of task {} does not match {} up to offset {}",
+                               restored.life == 0 ? Phrase("a standby") : Phrase("the store"),
+                               log.task, restored.changelog, restored.to),
                         lives_.scopes_of(log.application)},
                        grant_for(restored.changelog));
   }
@@ -189,7 +190,7 @@ class StoresAreRestored : public Checker {
           continue;
         return findings.violation(
             "S-INV-4",
-            format("task {} commits, but its store differs from {}: a restore would not rebuild it",
+            Phrase("task {} commits, but its store differs from {}: a restore would not rebuild it",
                    life.task, store.changelog));
       }
     }

@@ -15,7 +15,7 @@
 #include "scenarios/streams/checkers/checkers.h"
 #include "scenarios/streams/excuses.h"
 #include "scenarios/streams/views/task_lives.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -39,7 +39,7 @@ class StreamsAreJoined : public Checker {
   void at_end(const Ending& /*ending*/, Findings& findings) override {
     if (pairs_ > 0)
       findings.promise("S-INV-9",
-                       format("{} expected results of windowed joins were emitted", pairs_));
+                       Phrase("{} expected results of windowed joins were emitted", pairs_));
   }
 
  private:
@@ -72,12 +72,12 @@ class StreamsAreJoined : public Checker {
     auto& own = in_life_[{saw.life, role.name}];
     if (!own.due.empty()) {
       const auto& [key, left, right] = *own.due.begin();
-      findings.violation("S-INV-9", format("task {} does not pair the records of {} at {} and {}",
+      findings.violation("S-INV-9", Phrase("task {} does not pair the records of {} at {} and {}",
                                            life.task, key, left, right));
     }
     if (own.must_come && own.unmatched.contains(*own.must_come)) {
       findings.violation(
-          "S-INV-10", format("the record of {} at {} is unmatched and its window has closed, but "
+          "S-INV-10", Phrase("the record of {} at {} is unmatched and its window has closed, but "
                              "task {} emitted no result for it",
                              std::get<2>(*own.must_come), std::get<0>(*own.must_come), life.task));
     }
@@ -131,7 +131,7 @@ class StreamsAreJoined : public Checker {
     own.due.erase({key, paired.left, paired.right});
     const auto distance = paired.right - paired.left;
     if (distance < -role.before || distance > role.after) {
-      findings.violation("S-INV-9", format("task {} pairs records of {} that are {} ms apart; the "
+      findings.violation("S-INV-9", Phrase("task {} pairs records of {} that are {} ms apart; the "
                                            "bounds are {} before and {} after",
                                            life.task, key, distance, role.before, role.after));
     }
@@ -141,7 +141,7 @@ class StreamsAreJoined : public Checker {
       KafkaLosses::judge(
           findings,
           {"S-INV-9", Harm::duplicates,
-           format("task {} pairs the records of {} at {} and {} more often than it received them",
+           Phrase("task {} pairs the records of {} at {} and {} more often than it received them",
                   life.task, key, paired.left, paired.right),
            lives_.scopes_of(life.application)},
           lives_.grant(life.application));
@@ -149,7 +149,7 @@ class StreamsAreJoined : public Checker {
     if (join.told_alone.erase(sides[0]) + join.told_alone.erase(sides[1]) > 0)
       findings.breach({"S-INV-10",
                        Harm::duplicates,
-                       format("a record of {} is joined with null, and then with a matching record",
+                       Phrase("a record of {} is joined with null, and then with a matching record",
                               life.application),
                        lives_.scopes_of(life.application),
                        1,

@@ -12,7 +12,7 @@
 #include "scenarios/streams/checkers/checkers.h"
 #include "scenarios/streams/excuses.h"
 #include "scenarios/streams/views/task_lives.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -46,7 +46,7 @@ class TablesAreJoined : public Checker {
     for (const auto& [name, row] : rows_) judge(name, row, findings);
     findings.promise(
         "S-INV-11",
-        format("{} keys of joined tables match the join of their latest values", rows_.size()));
+        Phrase("{} keys of joined tables match the join of their latest values", rows_.size()));
   }
 
  private:
@@ -89,10 +89,10 @@ class TablesAreJoined : public Checker {
     const auto expected = exists ? role.joiner(row.left, right) : std::nullopt;
     if (row.result == expected) return;
     const auto history = lives_.worst_history(application);
-    const auto excuse = [&](const Excuse& entry, std::string_view why) {
+    const auto excuse = [&](const Excuse& entry, const Phrase& why) {
       findings.breach({"S-INV-11",
                        Harm::staleness,
-                       format("a row of a join in {} is stale: {}", application, why),
+                       Phrase("a row of a join in {} is stale: {}", application, why),
                        lives_.scopes_of(application),
                        1,
                        {row.fact}},
@@ -101,18 +101,20 @@ class TablesAreJoined : public Checker {
     const bool may_merge =
         history != TaskLives::History::clean || lives_.application(application).has_cache;
     if (history == TaskLives::History::zombie)
-      return excuse(excuses::zombie_task, "a zombie task wrote last");
+      return excuse(excuses::zombie_task, Phrase("a zombie task wrote last"));
     if (may_merge && (!row.left || !right))
       return excuse(
           excuses::stale_join,
-          "a deletion was merged away in a cache, or had no effect when it was reprocessed");
+          Phrase(
+              "a deletion was merged away in a cache, or had no effect when it was reprocessed"));
     if (row.foreign_keys.contains(std::nullopt) || (role.foreign_key && !expected) ||
         (row.foreign_keys.size() > 1 && role.type == streams::JoinType::left &&
          row.result == role.joiner(row.left, {})))
-      return excuse(excuses::stale_join,
-                    "its foreign key changed, and the subscription responses arrived out of order");
+      return excuse(
+          excuses::stale_join,
+          Phrase("its foreign key changed, and the subscription responses arrived out of order"));
     lives_.accuse(findings, application, "S-INV-11",
-                  format("the join of {} in {} ends as {}; the latest values give {}", key,
+                  Phrase("the join of {} in {} ends as {}; the latest values give {}", key,
                          application, row.result.value_or("null"), expected.value_or("null")),
                   {row.fact});
   }

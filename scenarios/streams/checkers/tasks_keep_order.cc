@@ -18,7 +18,7 @@
 #include "scenarios/streams/checkers/checkers.h"
 #include "scenarios/streams/excuses.h"
 #include "scenarios/streams/views/task_lives.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -47,7 +47,7 @@ class TasksKeepOrder : public Checker {
       if (dropped->clause == "S-WIN-3")
         findings.breach({"S-INV-7",
                          Harm::loss,
-                         format("{} drops a record whose window has closed", dropped->application),
+                         Phrase("{} drops a record whose window has closed", dropped->application),
                          lives_.scopes_of(dropped->application),
                          1,
                          {event.id}},
@@ -81,7 +81,7 @@ class TasksKeepOrder : public Checker {
   }
 
   void at_end(const Ending& /*ending*/, Findings& findings) override {
-    findings.promise("S-INV-2", format("{} records were processed, and their results written, "
+    findings.promise("S-INV-2", Phrase("{} records were processed, and their results written, "
                                        "before their offsets were committed",
                                        taken_));
   }
@@ -116,7 +116,7 @@ class TasksKeepOrder : public Checker {
     if (taken.stream_time != std::max(before, taken.timestamp)) {
       findings.violation(
           "S-INV-12",
-          format("the stream time of task {} goes from {} to {} on a record with timestamp {}",
+          Phrase("the stream time of task {} goes from {} to {} on a record with timestamp {}",
                  life.task, before, taken.stream_time, taken.timestamp));
     }
   }
@@ -130,7 +130,7 @@ class TasksKeepOrder : public Checker {
           findings,
           {"S-INV-2",
            Harm::loss,
-           format("{} commits {} up to {}, but has never processed offset {}", commit.group,
+           Phrase("{} commits {} up to {}, but has never processed offset {}", commit.group,
                   commit.partition, commit.offset, waiting.begin()->first),
            lives_.scopes_of(commit.group),
            1,
@@ -141,7 +141,7 @@ class TasksKeepOrder : public Checker {
     if (const auto open = lives_.unanswered(producer); open > 0) {
       findings.violation(
           "S-INV-2",
-          format("{} commits {} up to {} while {} records that it wrote are not acknowledged",
+          Phrase("{} commits {} up to {} while {} records that it wrote are not acknowledged",
                  commit.group, commit.partition, commit.offset, open));
     }
   }
@@ -158,7 +158,7 @@ class TasksKeepOrder : public Checker {
       KafkaLosses::judge(findings,
                          {"S-INV-1",
                           Harm::duplicates,
-                          format("in generation {} of {}, {} is assigned to two members",
+                          Phrase("in generation {} of {}, {} is assigned to two members",
                                  assigned.generation, assigned.group, partition),
                           lives_.scopes_of(assigned.group),
                           1,
@@ -187,19 +187,20 @@ class OutputsAre : public Checker {
     const auto* emitted = event.as<streams::RecordEmitted>();
     if (emitted == nullptr || emitted->topic != topic_) return;
     const auto& found = emitted->record;
-    const auto expected = seen_ < records_.size() ? records_[seen_] : "nothing more";
+    const auto expected =
+        seen_ < records_.size() ? Phrase(records_[seen_]) : Phrase("nothing more");
     ++seen_;
     if (found != expected && found.substr(0, found.rfind('@')) != expected)
       findings.violation(
-          "S-INV-6", format("record {} of {} is {}, expected {}", seen_, topic_, found, expected));
+          "S-INV-6", Phrase("record {} of {} is {}, expected {}", seen_, topic_, found, expected));
   }
 
   void at_end(const Ending& /*ending*/, Findings& findings) override {
     if (seen_ < records_.size())
-      return findings.violation("S-INV-6", format("{} ends after {} records, expected {} next",
+      return findings.violation("S-INV-6", Phrase("{} ends after {} records, expected {} next",
                                                   topic_, seen_, records_[seen_]));
-    if (seen_ == 0 && !exists_) return findings.unknown(format("there is no topic {}", topic_));
-    findings.promise("S-INV-6", format("{} has the {} records that were expected", topic_, seen_));
+    if (seen_ == 0 && !exists_) return findings.unknown(Phrase("there is no topic {}", topic_));
+    findings.promise("S-INV-6", Phrase("{} has the {} records that were expected", topic_, seen_));
   }
 
  private:

@@ -17,7 +17,7 @@
 #include "scenarios/kafka/views/topic_identity.h"
 #include "scenarios/streams/checkers/checkers.h"
 #include "scenarios/streams/views/committed_work.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -62,7 +62,7 @@ class TasksResumeFromCommits : public Checker {
     if (resumed_ > 0)
       findings.promise(
           "S-INV-18",
-          format("{} inputs resumed from their committed offset and stream time", resumed_));
+          Phrase("{} inputs resumed from their committed offset and stream time", resumed_));
   }
 
  private:
@@ -129,7 +129,7 @@ class TasksResumeFromCommits : public Checker {
       if (taken->offset < last.offset && !losses_.grant_in(watched_->at(work.application).topics))
         return findings.violation(
             "S-INV-17",
-            format("two committed transactions of {} have processed offset {} of {}",
+            Phrase("two committed transactions of {} have processed offset {} of {}",
                    work.application, taken->offset, taken->partition),
             {last.fact, step.event.id});
     }
@@ -156,23 +156,23 @@ class TasksResumeFromCommits : public Checker {
         losses_.grant_in(watched_->at(life.application).topics))
       return;
     ++resumed_;
-    const auto fail = [&](std::string_view what, std::int64_t found, std::int64_t committed) {
+    const auto fail = [&](const Phrase& what, std::int64_t found, std::int64_t committed) {
       findings.violation(
           "S-INV-18",
-          format("task {} of {} resumes {} at {} {}, but {} was committed", life.task,
+          Phrase("task {} of {} resumes {} at {} {}, but {} was committed", life.task,
                  life.application, taken.partition, what, found, committed),
           {commit.fact});
     };
     if (taken.offset < commit.offset) return fail("offset", taken.offset, commit.offset);
     if (taken.offset == commit.offset && life.stream_time < commit.stream_time)
-      fail("stream time", life.stream_time, *commit.stream_time);
+      fail(Phrase("stream time"), life.stream_time, *commit.stream_time);
   }
 
   void check_close(const Life& life, Findings& findings) {
     for (const auto& [partition, next] : life.next) {
       if (!others_delete_ && next > inputs_[life.application][partition].highest)
         return findings.violation("S-INV-18",
-                                  format("task {} of {} checkpoints its state on closing, but has "
+                                  Phrase("task {} of {} checkpoints its state on closing, but has "
                                          "not committed offset {} of {}",
                                          life.task, life.application, next, partition));
     }
@@ -186,7 +186,7 @@ class TasksResumeFromCommits : public Checker {
           fact.log_start.value() <= input->second.highest)
         continue;
       findings.violation(
-          "S-INV-18", format("{} is purged up to offset {}, but {} has committed only {}",
+          "S-INV-18", Phrase("{} is purged up to offset {}, but {} has committed only {}",
                              fact.partition, fact.log_start, application, input->second.highest));
     }
   }

@@ -6,13 +6,14 @@
 #include "models/streams/facts.h"
 #include "scenarios/streams/excuses.h"
 #include "sim/base/contains.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 namespace {
 
 Outcome why_dropped(const streams::RecordDropped& dropped, bool has_key, sim::EventId fact) {
   const auto& clause = dropped.clause;
-  const auto why = "Kafka Streams drops a record where " + dropped.why;
+  const auto why = Phrase("Kafka Streams drops a record where {}", dropped.why);
   // These operators exist to drop: deduplication, versioned tables, a foreign key that is unset.
   if (clause == "S-PRO-8" || clause == "S-JOI-10" || (clause == "S-JOI-8" && has_key))
     return {Column::removed, causes::topology, why, fact};
@@ -87,7 +88,7 @@ void StreamsFlows::set_topology(const std::string& application, const streams::T
     if (const auto* join = only_join_after(node, topology))
       join_sides_.at({application, join->name})
           .own_topics.insert(cluster_topic(application, topology, node));
-    auto& reader = readers_.add({report::PipelineStage::stream, "streams " + application,
+    auto& reader = readers_.add({report::PipelineStage::stream, Phrase("streams {}", application),
                                  application, cluster_topic(application, topology, node)});
     reader.is_transactional = is_exactly_once;
     reader.reads_committed = is_exactly_once;
@@ -137,10 +138,10 @@ std::optional<Outcome> StreamsFlows::why_unmatched(const streams::RecordUnmatche
         fact.has_effect ? Column::stale : Column::lost,
         size_of(table) == size_of(records.topic) ? causes::other_partitioner
                                                  : excuses::not_copartitioned,
-        format("{} found no row, because {} has their keys in other partitions", fact.node, table),
+        Phrase("{} found no row, because {} has their keys in other partitions", fact.node, table),
         id};
   if (fact.has_effect) return std::nullopt;
-  return Outcome{Column::removed, causes::topology, format("they have no match in {}", fact.node),
+  return Outcome{Column::removed, causes::topology, Phrase("they have no match in {}", fact.node),
                  id};
 }
 

@@ -1,6 +1,7 @@
 #include "scenarios/streams/ledger/windowed_join.h"
 
 #include "scenarios/streams/excuses.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario::ledger {
 namespace {
@@ -25,14 +26,14 @@ void WindowedJoin::see(const streams::OperatorSaw& saw, const streams::Role& rol
   if (!emits_alone(role, is_left))
     input.reader->note_no_effect(
         *input.records, input.number,
-        {Column::removed, causes::topology, format("they have no match in {}", role.name), fact});
+        {Column::removed, causes::topology, Phrase("they have no match in {}", role.name), fact});
 
   const auto separate = [&](const Input& each, bool is_on_the_left) {
     each.reader->note_no_effect(
         *each.records, each.number,
         {emits_alone(role, is_on_the_left) ? Column::stale : Column::lost,
          causes::other_partitioner,
-         format("{} found no partner, because their partners are in other partitions", role.name),
+         Phrase("{} found no partner, because their partners are in other partitions", role.name),
          fact});
   };
   const auto& others = sides_.at(is_left ? 1 : 0);

@@ -4,6 +4,7 @@
 
 #include "models/streams/facts.h"
 #include "scenarios/kafka/excuses.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -60,7 +61,7 @@ void CommittedWork::note_outcomes() {
     torn_.try_emplace(thread->application,
                       grant ? grant
                             : Grant{&excuses::hanging_transaction,
-                                    "a late batch has joined a later transaction"});
+                                    Phrase("a late batch has joined a later transaction")});
   }
 }
 

@@ -17,6 +17,7 @@
 #include "scenarios/kafka/excuses.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -153,7 +154,7 @@ std::vector<std::string> TaskLives::scopes_of(const std::string& application_id)
 }
 
 void TaskLives::accuse(Findings& findings, const std::string& application_id, std::string clause,
-                       std::string message, std::vector<sim::EventId> facts) const {
+                       Phrase message, std::vector<sim::EventId> facts) const {
   KafkaLosses::judge(findings,
                      {std::move(clause), report::Harm::loss, std::move(message),
                       scopes_of(application_id), 1, std::move(facts)},
@@ -164,8 +165,9 @@ Grant TaskLives::grant(const std::string& application_id) const {
   const auto torn = work_->why_torn(application_id);
   if (torn) return torn;
   if (const auto skip = skips_.find(application_id); skip != skips_.end())
-    return {
-        &excuses::begins_at_latest, "its task restarted before its first commit", {skip->second}};
+    return {&excuses::begins_at_latest,
+            Phrase("its task restarted before its first commit"),
+            {skip->second}};
   return losses_.grant_in(application(application_id).topics);
 }
 

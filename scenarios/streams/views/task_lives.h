@@ -12,6 +12,7 @@
 #include "scenarios/kafka/views/redeliveries.h"
 #include "scenarios/streams/views/committed_work.h"
 #include "scenarios/streams/views/watched_applications.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -65,7 +66,7 @@ class TaskLives {
   }
   /// A result is wrong that rests on all topics of the application.
   void accuse(Findings& findings, const std::string& application, std::string clause,
-              std::string message, std::vector<sim::EventId> facts = {}) const;
+              Phrase message, std::vector<sim::EventId> facts = {}) const;
 
  private:
   struct Task {

@@ -19,6 +19,7 @@
 #include "scenarios/streams/views/streams_instances.h"
 #include "scenarios/streams/workloads/records_workload.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/injector.h"
 
 namespace logquake::scenario {
@@ -123,15 +124,15 @@ class StreamsWorld : public World {
     return all;
   }
 
-  std::vector<std::string> idle() const override {
-    std::vector<std::string> lines;
+  std::vector<Phrase> idle() const override {
+    std::vector<Phrase> lines;
     for (const auto& load : loads_) {
       if (load->done_so_far == 0)
-        lines.push_back("no record of a feeder was acknowledged: " + load->trouble);
+        lines.push_back(Phrase("no record of a feeder was acknowledged: {}", load->trouble));
     }
     for (const auto& application : plan_.applications) {
       if (instances_->taken[application.id()] == 0)
-        lines.push_back(format("{} has processed no record", application.id()));
+        lines.push_back(Phrase("{} has processed no record", application.id()));
     }
     return lines;
   }
@@ -180,14 +181,14 @@ class StreamsWorld : public World {
   void add_pending(const StreamsApplication& application, std::vector<Pending>& all) const {
     if (has_ended(application)) {
       all.push_back(
-          {format("every instance of {} is in the state ERROR", application.id()), "S-APP-8"});
+          {Phrase("every instance of {} is in the state ERROR", application.id()), "S-APP-8"});
       return;
     }
     for (const auto& node : application.nodes()) {
       const auto& instance = instances_->all[node];
       if (gone_.contains(node)) continue;
       if ((instance.state != "RUNNING" && instance.state != "ERROR") || instance.is_to_stop)
-        all.push_back({format("{} is {}", node, instance.state), "S-INV-1"});
+        all.push_back({Phrase("{} is {}", node, instance.state), "S-INV-1"});
     }
     const auto& versions = sources_.at(application.id());
     for (const auto& topic :

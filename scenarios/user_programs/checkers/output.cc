@@ -9,6 +9,7 @@
 #include "scenarios/user_programs/checkers/program_checkers.h"
 #include "scenarios/user_programs/facts.h"
 #include "scenarios/user_programs/plan/program_reader.h"
+#include "sim/base/phrase.h"
 #include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
@@ -36,7 +37,7 @@ class OutputChecker : public SelectiveChecker {
     };
     if (const auto found = std::ranges::find_if(expected_.never, matches);
         found != expected_.never.end())
-      findings.violation("S-PRG-3", format("{} printed a line that matches \"{}\": {}",
+      findings.violation("S-PRG-3", Phrase("{} printed a line that matches \"{}\": {}",
                                            event.node_name, found->text, output->line));
     std::erase_if(expected_.sometimes, matches);
     if (output->stream == "stdout") last_[std::string(event.node_name)] = output->line;
@@ -45,18 +46,18 @@ class OutputChecker : public SelectiveChecker {
   void at_end(const Ending& ending, Findings& findings) override {
     if (!ending.pending.empty() && !(expected_.sometimes.empty() && expected_.at_end.empty()))
       return findings.doubt(report::DoubtKind::not_checked,
-                            "the run did not converge, so the output may be incomplete");
+                            Phrase("the run did not converge, so the output may be incomplete"));
     for (const auto& pattern : expected_.sometimes)
       findings.violation("",
-                         format("none of {} lines of output matches \"{}\"", lines_, pattern.text));
+                         Phrase("none of {} lines of output matches \"{}\"", lines_, pattern.text));
     for (const auto& machine : expected_.machines) {
       for (const auto& pattern : expected_.at_end) {
         if (!ending.gone.contains(machine) && !pattern.regex.find_in(last_[machine]))
-          findings.violation("", format("the last line of {} does not match \"{}\": \"{}\"",
+          findings.violation("", Phrase("the last line of {} does not match \"{}\": \"{}\"",
                                         machine, pattern.text, last_[machine]));
       }
     }
-    findings.promise("", format("{} lines of output checked", lines_));
+    findings.promise("", Phrase("{} lines of output checked", lines_));
   }
 
  private:

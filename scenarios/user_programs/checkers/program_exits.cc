@@ -8,6 +8,7 @@
 #include "scenarios/user_programs/checkers/program_checkers.h"
 #include "scenarios/user_programs/facts.h"
 #include "scenarios/user_programs/views/forbidden_exit.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -27,7 +28,7 @@ class ExitChecker : public SelectiveChecker {
       notes_.try_emplace(format("{}: {}", notice->program, notice->what));
     if (const auto* file = event.as<ProgramWroteOutsideVolumes>())
       notes_.try_emplace(
-          format("{} wrote {}, which a restart resets (see `volumes`)", file->program, file->path));
+          Phrase("{} wrote {}, which a restart resets (see `volumes`)", file->program, file->path));
     const auto* exit = event.as<ProgramExited>();
     if (exit == nullptr) return;
     if (!exit->was_stopped) ++notes_[format("{} exited with code {}", exit->program, exit->code)];
@@ -38,15 +39,15 @@ class ExitChecker : public SelectiveChecker {
 
   void at_end(const Ending& ending, Findings& findings) override {
     if (!ending.pending.empty()) return;
-    std::string summary = "no crash loop or forbidden exit code";
+    Phrase summary = Phrase("no crash loop or forbidden exit code");
     for (const auto& [note, count] : notes_)
-      summary += format("; {}{}", note, count > 1 ? format(" ({} times)", count) : "");
+      summary += Phrase("; {}{}", note, count > 1 ? Phrase(" ({} times)", count) : "");
     findings.promise("", summary);
   }
 
  private:
   std::vector<ProgramPlan> programs_;
-  std::map<std::string, std::int64_t> notes_;
+  std::map<Phrase, std::int64_t> notes_;
 };
 
 }  // namespace

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <map>
 
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -12,10 +12,11 @@ namespace {
 constexpr std::int64_t by_signal = 128;
 
 /// Empty if the exit is allowed.
-std::string objection_to(const ProgramExited& exit, const ProgramPlan& program) {
+Phrase objection_to(const ProgramExited& exit, const ProgramPlan& program) {
   const auto signal = exit.code - by_signal;
   if (exit.was_stopped && (exit.code == 0 || signal == SIGTERM || signal == SIGKILL)) return {};
-  if (program.exits) return program.exits->contains(exit.code) ? "" : "`exits` does not list it";
+  if (program.exits)
+    return program.exits->contains(exit.code) ? "" : Phrase("`exits` does not list it");
   const std::map<std::int64_t, std::string> crashes{{SIGSEGV, "SIGSEGV"},
                                                     {SIGABRT, "SIGABRT"},
                                                     {SIGBUS, "SIGBUS"},
@@ -25,17 +26,17 @@ std::string objection_to(const ProgramExited& exit, const ProgramPlan& program) 
   // To exit on an error and rely on the restart is a valid design.
   return exit.code == 0 || program.restarts_after(exit.code, exit.was_stopped)
              ? ""
-             : "it is not restarted";
+             : Phrase("it is not restarted");
 }
 
 }  // namespace
 
-std::string forbidden_exit_text(std::string_view machine, const ProgramExited& exit,
-                                const ProgramPlan& program) {
+Phrase forbidden_exit_text(std::string_view machine, const ProgramExited& exit,
+                           const ProgramPlan& program) {
   const auto why = objection_to(exit, program);
   if (why.empty()) return {};
-  return format("{} exited with code {} ({}){}{}", machine, exit.code, why,
-                exit.last_line.empty() ? "" : "; it printed: ", exit.last_line);
+  return Phrase("{} exited with code {} ({}){}{}", machine, exit.code, why,
+                exit.last_line.empty() ? "" : Phrase("; it printed: "), exit.last_line);
 }
 
 }  // namespace logquake::scenario

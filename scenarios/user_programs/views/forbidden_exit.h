@@ -6,11 +6,12 @@
 
 #include "scenarios/user_programs/facts.h"
 #include "scenarios/user_programs/plan/program_plan.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
 /// Empty if the exit is allowed.
-std::string forbidden_exit_text(std::string_view machine, const ProgramExited& exit,
-                                const ProgramPlan& program);
+Phrase forbidden_exit_text(std::string_view machine, const ProgramExited& exit,
+                           const ProgramPlan& program);
 
 }  // namespace logquake::scenario

@@ -25,7 +25,7 @@ void ProgramContext::fail(sim::Node& node, const ProgramFailed& failed) {
   node.record(failed);
   if (!has_obstacles()) return;
   obstacles_.add_line(failure);
-  report_obstacles(*host, obstacles_.lines());
+  report_obstacles(*host, texts_of(obstacles_.lines()));
 }
 
 void ProgramContext::add_obstacle(sim::Node& node, const ProgramPlan& program,
@@ -42,12 +42,12 @@ void ProgramContext::add_obstacle(sim::Node& node, const ProgramPlan& program,
   if (!failure.empty()) return;
   if (!has_obstacles()) {
     node.simulation().after(collecting, [this] {
-      if (failure.empty()) failure = obstacles_.lines().front();
+      if (failure.empty()) failure = texts_of(obstacles_.lines()).front();
     });
   }
   if (!obstacles_.add(program.name, node.name(), obstacle)) return;
   node.record(ProgramFailed{"unsupported: " + obstacle.text(), ProgramFailed::Cause::obstacle});
-  report_obstacles(*host, obstacles_.lines());
+  report_obstacles(*host, texts_of(obstacles_.lines()));
 }
 
 }  // namespace logquake::scenario

@@ -13,6 +13,7 @@
 #include "scenarios/user_programs/world/program_network.h"
 #include "scenarios/user_programs/world/program_obstacles.h"
 #include "scenarios/user_programs/world/start_order.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -35,7 +36,7 @@ class ProgramContext {
   ProgramNetwork network;
   StartOrder start_order;
   Duration start_patience;  // how long after healing a program waits for those in its `after`
-  std::string failure;      // why the run cannot be judged; all programs end then
+  Phrase failure;           // why the run cannot be judged; all programs end then
   /// Set where the programs are real servers: what reads a connection that `node` has accepted.
   /// A null result passes the bytes on as they are.
   std::function<std::unique_ptr<Interpreter>(sim::Node& node, std::uint16_t port,

@@ -9,6 +9,7 @@
 #include "sim/base/ascii.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -44,12 +45,12 @@ std::string_view likely_node(const std::string& host) {
                                                                              : "NAME";
 }
 
-std::string host_advice(const std::vector<ProgramObstacle>& obstacles) {
+Phrase host_advice(const std::vector<ProgramObstacle>& obstacles) {
   const auto entry_of = [](const ProgramObstacle& each) {
     return format(R"("{}" = "{}")", each.host, likely_node(each.host));
   };
   const bool are_several = obstacles.size() > 1;
-  return format(
+  return Phrase(
       "lookup of the unknown host{} {}; name the node or [[program]] that stands for {}, as in "
       "hosts = {{ {} }}, or configure the program not to call {}",
       are_several ? "s" : "", distinct_list(obstacles, &ProgramObstacle::host),
@@ -82,7 +83,7 @@ std::string protocol_advice(const ProgramObstacle& obstacle) {
          "another version of the client or the server";
 }
 
-std::string advice_for(ProgramObstacle::Kind kind, const std::vector<ProgramObstacle>& obstacles) {
+Phrase advice_for(ProgramObstacle::Kind kind, const std::vector<ProgramObstacle>& obstacles) {
   const auto texts = distinct_list(obstacles, &ProgramObstacle::text);
   const auto names = distinct_list(
       obstacles, [](const ProgramObstacle& each) { return format("\"{}\"", each.name()); });
@@ -94,13 +95,13 @@ std::string advice_for(ProgramObstacle::Kind kind, const std::vector<ProgramObst
     case ProgramObstacle::Kind::protocol:
       return distinct_list(obstacles, protocol_advice, "; ");
     case ProgramObstacle::Kind::sql:
-      return format(
+      return Phrase(
           "{}; the simulated database lacks this SQL (see docs/supported.md): put the schema into "
           "`sql` of [[database]] and turn migrations off, or, if the program copes with the error, "
           "add tolerate = [{}]",
           texts, names);
     default:
-      return format("{}; if the program works without {}, add tolerate = [{}]", texts,
+      return Phrase("{}; if the program works without {}, add tolerate = [{}]", texts,
                     obstacles.size() > 1 ? "them" : "it", names);
   }
 }
@@ -119,10 +120,10 @@ bool ProgramObstacles::add(const std::string& program, const std::string& machin
   return true;
 }
 
-void ProgramObstacles::add_line(const std::string& line) { further_lines_.push_back(line); }
+void ProgramObstacles::add_line(const Phrase& line) { further_lines_.push_back(line); }
 
-std::vector<std::string> ProgramObstacles::lines() const {
-  std::vector<std::string> lines;
+std::vector<Phrase> ProgramObstacles::lines() const {
+  std::vector<Phrase> lines;
   for (const auto& met : met_) {
     std::vector<ProgramObstacle::Kind> order;
     std::map<ProgramObstacle::Kind, std::vector<ProgramObstacle>> by_kind;
@@ -131,7 +132,7 @@ std::vector<std::string> ProgramObstacles::lines() const {
       by_kind[obstacle.kind].push_back(obstacle);
     }
     for (const auto kind : order)
-      lines.push_back(format("{}: unsupported: {}", met.machine, advice_for(kind, by_kind[kind])));
+      lines.push_back(Phrase("{}: unsupported: {}", met.machine, advice_for(kind, by_kind[kind])));
   }
   lines.insert(lines.end(), further_lines_.begin(), further_lines_.end());
   return lines;

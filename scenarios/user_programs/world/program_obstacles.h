@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "scenarios/user_programs/plan/program_obstacle.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -13,10 +14,10 @@ class ProgramObstacles {
   /// False if another copy of the program has met it, or many are known.
   bool add(const std::string& program, const std::string& machine, const ProgramObstacle& obstacle);
   /// What else went wrong meanwhile, as a whole line.
-  void add_line(const std::string& line);
+  void add_line(const Phrase& line);
   bool empty() const { return met_.empty(); }
   /// One for each program and remedy, so that its `hosts` or `tolerate` can be pasted.
-  std::vector<std::string> lines() const;
+  std::vector<Phrase> lines() const;
 
  private:
   struct Met {
@@ -26,7 +27,7 @@ class ProgramObstacles {
   };
 
   std::vector<Met> met_;
-  std::vector<std::string> further_lines_;
+  std::vector<Phrase> further_lines_;
 };
 
 }  // namespace logquake::scenario

@@ -9,6 +9,7 @@
 #include "scenarios/common/client_nodes.h"
 #include "scenarios/user_programs/workloads/command_runner.h"
 #include "scenarios/user_programs/world/supervisor.h"
+#include "sim/base/phrase.h"
 #include "sim/injector.h"
 
 namespace logquake::scenario {
@@ -77,27 +78,29 @@ class ProgramsWorld : public World {
     if (!context_->failure.empty())
       return {{.line = dead_ends().front().pending, .kind = Pending::program_failure}};
     if (context_->has_obstacles())
-      return {{.line = "a program has met an obstacle", .kind = Pending::program_failure}};
+      return {{.line = Phrase("a program has met an obstacle"), .kind = Pending::program_failure}};
     std::vector<Pending> all;
     for (const auto& [machine, supervisor] : supervisors_) {
       if (const auto awaited = supervisor->awaited(); !awaited.empty())
-        all.push_back({format("{} waits for {}", machine, awaited), {}});
+        all.push_back({Phrase("{} waits for {}", machine, awaited), {}});
       if (!supervisor->is_stable())
-        all.push_back({machine + " is restarting", {}, supervisor->last_failure()});
+        all.push_back({Phrase("{} is restarting", machine), {}, supervisor->last_failure()});
     }
     return all;
   }
 
   std::vector<DeadEnd> dead_ends() const override {
     if (context_->failure.empty()) return {};
-    return {{.pending = "a program cannot run", .why = context_->failure, .is_only_late = true}};
+    return {{.pending = Phrase("a program cannot run"),
+             .why = context_->failure,
+             .is_only_late = true}};
   }
 
-  std::vector<std::string> idle() const override {
-    std::vector<std::string> lines;
+  std::vector<Phrase> idle() const override {
+    std::vector<Phrase> lines;
     for (std::size_t at = 0; at < clients_.size(); ++at) {
       if (clients_[at]->done_so_far == 0)
-        lines.push_back(format("no HTTP request to {} succeeded: {}", requests_[at].program,
+        lines.push_back(Phrase("no HTTP request to {} succeeded: {}", requests_[at].program,
                                clients_[at]->trouble));
     }
     return lines;
@@ -115,8 +118,8 @@ class ProgramsWorld : public World {
   std::vector<report::Timing> timings(const std::vector<report::Flow>& /*flows*/) const override {
     std::vector<report::Timing> all;
     for (std::size_t at = 0; at < clients_.size(); ++at)
-      all.push_back(
-          clients_[at]->writes.timing("HTTP clients", "program " + requests_[at].program));
+      all.push_back(clients_[at]->writes.timing(Phrase("HTTP clients"),
+                                                Phrase("program {}", requests_[at].program)));
     return all;
   }
 

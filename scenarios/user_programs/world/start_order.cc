@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -18,20 +18,20 @@ StartOrder::Wait StartOrder::wait_of(const ProgramPlan& program) const {
     if (auto wait = wait_of(earlier); !wait.text.empty()) return wait;
     for (const auto& machine : earlier.machines) {
       if (const auto missing = missing_of(earlier, machine); !missing.empty())
-        return {format("{} to {}", machine, missing), finished_.contains(machine)};
+        return {Phrase("{} to {}", machine, missing), finished_.contains(machine)};
     }
   }
   return {};
 }
 
-std::string StartOrder::missing_of(const ProgramPlan& program, const std::string& machine) const {
+Phrase StartOrder::missing_of(const ProgramPlan& program, const std::string& machine) const {
   if (succeeded_.contains(machine)) return {};
   const auto opened = ports_.find(machine);
   for (const auto& [outer, port] : program.ports) {
     if (opened == ports_.end() || !opened->second.contains(port))
-      return format("listen on port {}", port);
+      return Phrase("listen on port {}", port);
   }
-  return opened == ports_.end() ? "listen on a port or exit with 0" : "";
+  return opened == ports_.end() ? Phrase("listen on a port or exit with 0") : "";
 }
 
 }  // namespace logquake::scenario

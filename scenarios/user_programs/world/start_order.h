@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "scenarios/user_programs/plan/program_plan.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -15,7 +16,7 @@ namespace logquake::scenario {
 class StartOrder {
  public:
   struct Wait {
-    std::string text;  // "redis-1 to listen on port 6379"; empty if there is none
+    Phrase text;  // "redis-1 to listen on port 6379"; empty if there is none
     bool is_in_vain = false;
   };
 
@@ -26,7 +27,7 @@ class StartOrder {
   Wait wait_of(const ProgramPlan& program) const;
 
  private:
-  std::string missing_of(const ProgramPlan& program, const std::string& machine) const;
+  Phrase missing_of(const ProgramPlan& program, const std::string& machine) const;
 
   const std::vector<ProgramPlan>& programs_;
   std::map<std::string, std::set<std::uint16_t>> ports_;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "scenarios/user_programs/workloads/start_up_facts.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -106,12 +107,15 @@ void Supervisor::judge_exit(sim::Node& node, const ProgramExited& exit,
   if (!has_failed || lifetime > 10s) back_off_ = {};
   // A consumer that fails on one record first waits for its predecessor's session to expire.
   if (!has_failed || lifetime > 2min) unexplained_failures_ = 0;
-  if (!has_failed) return last_failure_.clear();
+  if (!has_failed) {
+    last_failure_ = {};
+    return;
+  }
 
   back_off_ = std::clamp(2 * back_off_, program_.restart_delay, program_.restart_delay_max);
   probation_ = std::min<Duration>(lifetime, 10s) + 1s;
-  last_failure_ = format("exit code {}{}{}", exit.code,
-                         exit.last_line.empty() ? "" : "; it printed: ", exit.last_line);
+  last_failure_ = Phrase("exit code {}{}{}", exit.code,
+                         exit.last_line.empty() ? "" : Phrase("; it printed: "), exit.last_line);
   if (!platform_.has_had_faults() || (is_first && !has_used_network)) fails_without_faults_ = true;
   // The default transaction.timeout.ms, and the interval at which the coordinator checks it.
   constexpr Duration transaction_recovery = 70s;

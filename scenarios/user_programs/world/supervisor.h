@@ -8,6 +8,7 @@
 #include "harness/scenario/kit.h"
 #include "scenarios/kafka/world/platform.h"
 #include "scenarios/user_programs/world/running_program.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -28,8 +29,8 @@ class Supervisor {
   /// Whether a process runs, and has outlasted the start-up in which the last one failed.
   bool is_stable() const;
   /// What its first start waits for; empty if nothing.
-  std::string awaited() const { return context_->start_order.wait_of(program_).text; }
-  const std::string& last_failure() const { return last_failure_; }
+  Phrase awaited() const { return context_->start_order.wait_of(program_).text; }
+  const Phrase& last_failure() const { return last_failure_; }
 
  private:
   void await_start(sim::Node& node);
@@ -45,7 +46,7 @@ class Supervisor {
   Instant started_;
   Duration probation_{};
   Duration back_off_{};
-  std::string last_failure_;
+  Phrase last_failure_;
   int unexplained_failures_ = 0;  // in a row
   bool fails_without_faults_ = false;
   bool has_exited_ = false;

@@ -9,7 +9,7 @@
 #include "models/zookeeper/ensemble_facts.h"
 #include "models/zookeeper/facts.h"
 #include "scenarios/zookeeper/checkers/checkers.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/node.h"
 #include "sim/simulation.h"
 #include "sim/trace/kernel_facts.h"
@@ -79,13 +79,13 @@ class Answers : public Checker {
       if (connected_.erase(broken->session) == 0) return;  // its server has ended it
       findings.violation(
           "Z-INV-28",
-          format("session {} lost its connection ({}), although no fault had been injected",
+          Phrase("session {} lost its connection ({}), although no fault had been injected",
                  hex_of(broken->session), broken->why));
     } else if (const auto* expired = event.as<zookeeper::SessionExpired>()) {
       judge_expiry(*expired, findings);
     } else if (event.as<zookeeper::ElectionStarted>() != nullptr && servers_are_patient_) {
       findings.violation("Z-INV-28",
-                         format("{} is looking for a leader, although no fault had been injected",
+                         Phrase("{} is looking for a leader, although no fault had been injected",
                                 event.node_name));
     } else if (const auto* proposed = event.as<zookeeper::TransactionProposed>()) {
       // The last number of an epoch: its leader makes room for the next one (Z-ZX-3).
@@ -97,7 +97,7 @@ class Answers : public Checker {
   }
   void at_end(const Ending& ending, Findings& findings) override {
     if (is_calm_ && !is_over_) judge_waiting(ending.now, findings);
-    findings.checked("Z-INV-28", answers_, "replies before the first fault");
+    findings.checked("Z-INV-28", answers_, Phrase("replies before the first fault"));
   }
 
  private:
@@ -145,9 +145,9 @@ class Answers : public Checker {
     auto& session = found->second;
     --session.open;
     if (now - std::exchange(session.since, now) > longest_wait && session.works) {
-      findings.violation("Z-INV-28", format("session {} has waited for the reply to request {} for "
+      findings.violation("Z-INV-28", Phrase("session {} has waited for the reply to request {} for "
                                             "more than {}, although all faults had healed",
-                                            hex_of(id), xid, to_text(longest_wait)));
+                                            hex_of(id), xid, longest_wait));
     }
     return &session;
   }
@@ -162,9 +162,9 @@ class Answers : public Checker {
     next_due_ = first.since + longest_wait_;
     if (now <= next_due_) return;
     findings.violation("Z-INV-28",
-                       format("session {} has waited for the reply to request {} for more than {}, "
+                       Phrase("session {} has waited for the reply to request {} for more than {}, "
                               "although no fault had been injected",
-                              hex_of(first.session), first.xid, to_text(longest_wait_)),
+                              hex_of(first.session), first.xid, longest_wait_),
                        {first.fact});
   }
   void judge_expiry(const zookeeper::SessionExpired& expired, Findings& findings) const {
@@ -172,7 +172,7 @@ class Answers : public Checker {
     if (found == connected_.end()) return;
     findings.violation(
         "Z-SE-6",
-        format(
+        Phrase(
             "session {} of {} expires while it is connected, although no fault had been injected",
             hex_of(expired.session), found->second));
   }

@@ -4,7 +4,7 @@
 #include <string>
 #include <utility>
 
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -19,10 +19,10 @@ class AskedFor : public Checker {
   void at_end(const Ending& ending, Findings& findings) override {
     checker_->at_end(ending, findings);
     if (findings.has_checked_any()) return;
-    std::string seen;
+    Phrase seen;
     for (const auto& promise : findings.promises())
       seen += (seen.empty() ? "" : ", ") + promise.summary;
-    findings.unknown(format("there was nothing to check: {}", seen));
+    findings.unknown(Phrase("there was nothing to check: {}", seen));
   }
 
  private:

@@ -17,7 +17,7 @@
 #include "scenarios/zookeeper/views/forgotten_epochs.h"
 #include "scenarios/zookeeper/views/horizon.h"
 #include "scenarios/zookeeper/views/member_logs.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"
 #include "sim/trace/shared_view.h"
@@ -71,7 +71,7 @@ class Committed : public SelectiveChecker {
   }
   void at_end(const Ending&, Findings& findings) override {
     findings.checked("Z-INV-6", static_cast<std::int64_t>(earlier_ + committed_.size()),
-                     "committed transactions");
+                     Phrase("committed transactions"));
   }
 
  private:
@@ -105,7 +105,7 @@ class Committed : public SelectiveChecker {
     if (!first || (is_excused(first->zxid) && !is_excused(lost.first)))
       first = Loss{lost.first, lost.second};
   }
-  void broken(std::string clause, Zxid zxid, std::string message, std::vector<sim::EventId> facts,
+  void broken(std::string clause, Zxid zxid, Phrase message, std::vector<sim::EventId> facts,
               Findings& findings) const {
     if (was_taken_along(zxid)) {
       findings.breach({std::move(clause), Harm::loss, std::move(message), {}, 1, std::move(facts)},
@@ -116,7 +116,8 @@ class Committed : public SelectiveChecker {
     } else if (!force_sync_ && clause == "Z-INV-11") {
       findings.breach(
           {.clause = "Z-INV-11",
-           .message = "writes were at risk: a commit counted servers that had not synced to disk",
+           .message =
+               Phrase("writes were at risk: a commit counted servers that had not synced to disk"),
            .is_only_risk = true},
           {&excuses::no_force_sync});
     } else {
@@ -128,9 +129,9 @@ class Committed : public SelectiveChecker {
   void judge_loss(const sim::TraceEvent& event, Findings& findings) const {
     const auto log = [&]() -> const MemberLog& { return logs_.of(event.node_name); };
     if (const auto* truncated = event.as<zookeeper::HistoryTruncated>()) {
-      judge_loss_above(truncated->to, "truncates its log", log(), event, findings);
+      judge_loss_above(truncated->to, Phrase("truncates its log"), log(), event, findings);
     } else if (event.as<zookeeper::SnapshotTaken>() != nullptr && log().replacing()) {
-      judge_loss_above(*log().replacing(), "replaces its log with a snapshot", log(), event,
+      judge_loss_above(*log().replacing(), Phrase("replaces its log with a snapshot"), log(), event,
                        findings);
     } else if (const auto* recovered = event.as<zookeeper::ServerRecovered>()) {
       // Nobody else has what a standalone server has told its clients.
@@ -140,7 +141,7 @@ class Committed : public SelectiveChecker {
           note(*at, lost);
         if (!lost) return;
         broken("Z-INV-6", lost->zxid,
-               format("{} has recovered up to zxid {}, but {} was acknowledged", event.node_name,
+               Phrase("{} has recovered up to zxid {}, but {} was acknowledged", event.node_name,
                       hex_of(recovered->zxid), hex_of(lost->zxid)),
                {lost->fact}, findings);
         return;
@@ -148,7 +149,7 @@ class Committed : public SelectiveChecker {
       judge_loss_above(recovered->zxid, "recovers", log(), event, findings);
     }
   }
-  void judge_loss_above(Zxid end, std::string_view deed, const MemberLog& log,
+  void judge_loss_above(Zxid end, const Phrase& deed, const MemberLog& log,
                         const sim::TraceEvent& event, Findings& findings) const {
     std::optional<Loss> lost;
     for (auto at = committed_.upper_bound(end); at != committed_.end(); ++at) {
@@ -157,7 +158,7 @@ class Committed : public SelectiveChecker {
     }
     if (!lost) return;
     broken("Z-INV-6", lost->zxid,
-           format("{} {} at zxid {} and loses {}, which is committed", event.node_name, deed,
+           Phrase("{} {} at zxid {} and loses {}, which is committed", event.node_name, deed,
                   hex_of(end), hex_of(lost->zxid)),
            {lost->fact}, findings);
   }
@@ -188,15 +189,15 @@ class Committed : public SelectiveChecker {
     }
     return holders;
   }
-  static std::string listed(const std::set<std::string>& nodes) {
-    return nodes.empty() ? "no server" : joined({nodes.begin(), nodes.end()});
+  static Phrase listed(const std::set<std::string>& nodes) {
+    return nodes.empty() ? Phrase("no server") : Phrase(joined({nodes.begin(), nodes.end()}));
   }
 
   void take_commit(Zxid zxid, const sim::TraceEvent& event, Findings& findings) {
     const auto holders = holders_of(zxid);
     if (!ensemble_.is_quorum(holders)) {
       broken("Z-INV-11", zxid,
-             format("{} commits zxid {}, which is not durable on a quorum (synced by {})",
+             Phrase("{} commits zxid {}, which is not durable on a quorum (synced by {})",
                     event.node_name, hex_of(zxid), listed(holders)),
              {}, findings);
     }
@@ -204,7 +205,7 @@ class Committed : public SelectiveChecker {
     auto& last = counted_[epoch_of(zxid)];
     if (counter_of(zxid) != last + 1) {  // Z-BC-3
       findings.violation("Z-INV-11",
-                         format("{} commits zxid {} although the last commit of its epoch was {}",
+                         Phrase("{} commits zxid {} although the last commit of its epoch was {}",
                                 event.node_name, hex_of(zxid), last));
     }
     last = counter_of(zxid);
@@ -216,14 +217,14 @@ class Committed : public SelectiveChecker {
   void judge_delivery(Zxid zxid, const sim::TraceEvent& event, Findings& findings) const {
     if (counted_.empty() || zxid <= inherited_ || committed_.contains(zxid)) return;
     if (horizon_->is_forgotten(zxid)) return;
-    findings.violation("Z-BC-4", format("{} applies zxid {}, which no leader has committed",
+    findings.violation("Z-BC-4", Phrase("{} applies zxid {}, which no leader has committed",
                                         event.node_name, hex_of(zxid)));
   }
   // A standalone server has nobody else who keeps it.
   void judge_reply(Zxid zxid, const sim::TraceEvent& event, Findings& findings) const {
     if (!ensemble_.is_standalone() || logs_.of(event.node_name).holds_durably(zxid)) return;
     broken(force_sync_ ? "Z-BC-2" : "Z-INV-11", zxid,
-           format("{} acknowledges the write at zxid {} before it is durable", event.node_name,
+           Phrase("{} acknowledges the write at zxid {} before it is durable", event.node_name,
                   hex_of(zxid)),
            {}, findings);
   }
@@ -231,7 +232,7 @@ class Committed : public SelectiveChecker {
   void judge_older_epoch(Zxid zxid, const sim::TraceEvent& event, Findings& findings) const {
     if (!leader_ || epoch_of(zxid) >= leader_->epoch || leader_->history.contains(zxid)) return;
     broken("Z-INV-22", zxid,
-           format("{} considers zxid {} committed, but the leader of epoch {} does not have it",
+           Phrase("{} considers zxid {} committed, but the leader of epoch {} does not have it",
                   event.node_name, hex_of(zxid), leader_->epoch),
            {leader_->fact}, findings);
   }
@@ -248,7 +249,7 @@ class Committed : public SelectiveChecker {
     }
     if (lost) {
       broken("Z-INV-6", lost->zxid,
-             format("{} becomes leader of epoch {} without zxid {}, which is committed",
+             Phrase("{} becomes leader of epoch {} without zxid {}, which is committed",
                     event.node_name, established.epoch, hex_of(lost->zxid)),
              {lost->fact}, findings);
     }
@@ -264,7 +265,7 @@ class Committed : public SelectiveChecker {
     const auto holders = holders_of(last);
     if (last != Zxid() && !ensemble_.is_quorum(holders)) {
       broken("Z-INV-11", established.zxid,
-             format("{} becomes leader with a history up to zxid {}, which is not durable on a "
+             Phrase("{} becomes leader with a history up to zxid {}, which is not durable on a "
                     "quorum (synced by {})",
                     event.node_name, hex_of(established.zxid), listed(holders)),
              {}, findings);

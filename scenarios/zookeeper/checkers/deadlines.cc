@@ -9,7 +9,7 @@
 #include "models/zookeeper/facts.h"
 #include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/views/horizon.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 #include "sim/trace/shared_view.h"
 
@@ -44,8 +44,8 @@ class Deadlines : public Checker {
   }
   void at_end(const Ending& ending, Findings& findings) override {
     judge(ending.now, findings);
-    findings.checked("Z-TM-2", services_, "periods of serving clients");
-    findings.checked("Z-INV-13", watched_, "sessions checked for expiry");
+    findings.checked("Z-TM-2", services_, Phrase("periods of serving clients"));
+    findings.checked("Z-INV-13", watched_, Phrase("sessions checked for expiry"));
   }
 
  private:
@@ -180,10 +180,9 @@ class Deadlines : public Checker {
       if (now - std::max(supported_until(server), established_) <= end_of_service_) continue;
       findings.violation(
           server.is_leader ? "Z-TM-2" : "Z-TM-5",
-          format("{} still serves in epoch {}, {} after the leader of epoch {} was established",
+          Phrase("{} still serves in epoch {}, {} after the leader of epoch {} was established",
                  name, server.epoch,
-                 to_text(std::chrono::round<std::chrono::milliseconds>(now - established_)),
-                 epoch_),
+                 std::chrono::round<std::chrono::milliseconds>(now - established_), epoch_),
           {server.fact});
       return;
     }
@@ -208,10 +207,10 @@ class Deadlines : public Checker {
       if (now - since <= session.timeout + end_of_session_) continue;
       findings.violation(
           "Z-INV-13",
-          format("{} has been leader for {} and has not expired session {}, which was silent all "
+          Phrase("{} has been leader for {} and has not expired session {}, which was silent all "
                  "that time and has a timeout of {}",
-                 leader, to_text(std::chrono::round<std::chrono::milliseconds>(now - since)),
-                 hex_of(id), to_text(session.timeout)),
+                 leader, std::chrono::round<std::chrono::milliseconds>(now - since), hex_of(id),
+                 session.timeout),
           {session.fact});
       return;
     }

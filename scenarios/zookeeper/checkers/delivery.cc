@@ -8,7 +8,7 @@
 #include "scenarios/zookeeper/views/by_zxid.h"
 #include "scenarios/zookeeper/views/horizon.h"
 #include "scenarios/zookeeper/views/member_logs.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -38,7 +38,7 @@ class Delivery : public SelectiveChecker {
   }
   void at_end(const Ending&, Findings& findings) override {
     findings.checked("Z-INV-3", deliveries_,
-                     format("deliveries of {} transactions", earlier_ + proposals_.size()));
+                     Phrase("deliveries of {} transactions", earlier_ + proposals_.size()));
   }
 
  private:
@@ -64,7 +64,7 @@ class Delivery : public SelectiveChecker {
         proposals_.try_emplace(proposed.zxid, Proposal{proposed.content, event.id});
     if (is_new) return;
     findings.violation("Z-INV-2",
-                       format("{} proposes zxid {} again", event.node_name, hex_of(proposed.zxid)),
+                       Phrase("{} proposes zxid {} again", event.node_name, hex_of(proposed.zxid)),
                        {at->second.fact});
   }
 
@@ -74,7 +74,7 @@ class Delivery : public SelectiveChecker {
     const auto missed = delivered_.upper_bound(established.zxid);
     if (missed == delivered_.end() || epoch_of(missed->first) >= established.epoch) return;
     findings.violation("Z-INV-5c",
-                       format("{} becomes leader of epoch {} without zxid {}, which was delivered",
+                       Phrase("{} becomes leader of epoch {} without zxid {}, which was delivered",
                               event.node_name, established.epoch, hex_of(missed->first)),
                        {missed->second});
   }
@@ -98,11 +98,11 @@ class Delivery : public SelectiveChecker {
     const auto zxid = delivered.zxid;
     const auto proposal = proposals_.find(zxid);
     if (proposal == proposals_.end() && !proposals_.empty() && !horizon_->is_forgotten(zxid)) {
-      findings.violation("Z-INV-2", format("{} delivers zxid {}, which was never proposed",
+      findings.violation("Z-INV-2", Phrase("{} delivers zxid {}, which was never proposed",
                                            event.node_name, hex_of(zxid)));
     } else if (proposal != proposals_.end() && proposal->second.content != delivered.content) {
       findings.violation("Z-INV-2",
-                         format("{} delivers zxid {} with content that differs from the proposal",
+                         Phrase("{} delivers zxid {} with content that differs from the proposal",
                                 event.node_name, hex_of(zxid)),
                          {proposal->second.fact});
     }
@@ -119,17 +119,17 @@ class Delivery : public SelectiveChecker {
   static void judge_order(Zxid last, Zxid zxid, const sim::TraceEvent& event, Findings& findings) {
     if (zxid == last) {
       findings.violation("Z-INV-2",
-                         format("{} delivers zxid {} twice", event.node_name, hex_of(zxid)));
+                         Phrase("{} delivers zxid {} twice", event.node_name, hex_of(zxid)));
     } else if (zxid < last && epoch_of(zxid) < epoch_of(last)) {
-      findings.violation("Z-INV-5b", format("{} delivers zxid {} of an earlier epoch after {}",
+      findings.violation("Z-INV-5b", Phrase("{} delivers zxid {} of an earlier epoch after {}",
                                             event.node_name, hex_of(zxid), hex_of(last)));
     } else if (zxid < last) {
-      findings.violation("Z-INV-5a", format("{} delivers zxid {} after {}", event.node_name,
+      findings.violation("Z-INV-5a", Phrase("{} delivers zxid {} after {}", event.node_name,
                                             hex_of(zxid), hex_of(last)));
     } else if (counter_of(zxid) > 1 && last != zxid - 1) {
       findings.violation(
           "Z-INV-5a",
-          format("{} delivers zxid {} right after {}: a transaction of that leader is missing",
+          Phrase("{} delivers zxid {} right after {}: a transaction of that leader is missing",
                  event.node_name, hex_of(zxid), hex_of(last)));
     }
   }
@@ -145,14 +145,14 @@ class Delivery : public SelectiveChecker {
     if (is_new || at->second.zxid == zxid) return;
     const auto& other = at->second;
     findings.violation("Z-INV-3",
-                       format("after zxid {}, {} delivers {}, but {} delivered {}", hex_of(before),
+                       Phrase("after zxid {}, {} delivers {}, but {} delivered {}", hex_of(before),
                               event.node_name, hex_of(zxid), other.node, hex_of(other.zxid)),
                        {other.fact});
     // The other has what this one passed over; has it what this one has?
     if (last_[other.node] < zxid || zxid < other.zxid) {
       findings.violation(
           "Z-INV-4",
-          format("{} has delivered {} and {} has delivered {}, but neither has delivered both",
+          Phrase("{} has delivered {} and {} has delivered {}, but neither has delivered both",
                  event.node_name, hex_of(zxid), other.node, hex_of(other.zxid)),
           {other.fact});
     }
@@ -163,7 +163,7 @@ class Delivery : public SelectiveChecker {
     if (later == leaders_.end() || zxid <= later->second.zxid) return;
     findings.violation(
         "Z-INV-5c",
-        format("{} delivers zxid {}, which {} did not have when it became leader of epoch {}",
+        Phrase("{} delivers zxid {}, which {} did not have when it became leader of epoch {}",
                event.node_name, hex_of(zxid), later->second.node, later->first),
         {later->second.fact});
   }

@@ -13,6 +13,7 @@
 #include "models/zookeeper/wire/jute.h"
 #include "scenarios/zookeeper/checkers/checkers.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/disk/disk.h"
 #include "sim/node.h"
 #include "sim/trace/kernel_facts.h"
@@ -59,7 +60,7 @@ class DurableSteps : public SelectiveChecker {
   }
 
   void at_end(const Ending&, Findings& findings) override {
-    findings.checked("Z-INV-29", steps_, "durable steps confirmed on disk");
+    findings.checked("Z-INV-29", steps_, Phrase("durable steps confirmed on disk"));
   }
 
  private:

@@ -11,7 +11,7 @@
 #include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/excuses.h"
 #include "scenarios/zookeeper/views/member_logs.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 #include "sim/trace/kernel_facts.h"
 #include "sim/trace/shared_view.h"
@@ -33,7 +33,7 @@ class Epochs : public SelectiveChecker {
     if (const auto* promised = event.as<zookeeper::EpochPromised>()) {
       auto& member = members_[std::string(event.node_name)];
       if (promised->epoch < member.accepted) {
-        broken(format("accepts epoch {} after epoch {}", promised->epoch, member.accepted),
+        broken(Phrase("accepts epoch {} after epoch {}", promised->epoch, member.accepted),
                member.promise, event, findings);
       }
       member.accepted = member.synced_accepted = promised->epoch;
@@ -52,7 +52,7 @@ class Epochs : public SelectiveChecker {
     } else if (const auto* ack = event.as<zookeeper::ProposalAcked>()) {
       ++acks_;
       if (!logs_->of(event.node_name).holds_durably(ack->zxid) && is_early(findings))
-        broken(format("acknowledges zxid {} before it is durable", hex_of(ack->zxid)), {}, event,
+        broken(Phrase("acknowledges zxid {} before it is durable", hex_of(ack->zxid)), {}, event,
                findings);
     } else if (event.as<zookeeper::ElectionStarted>() != nullptr) {
       members_[std::string(event.node_name)].has_acked = false;
@@ -62,7 +62,7 @@ class Epochs : public SelectiveChecker {
   }
   void at_end(const Ending&, Findings& findings) override {
     findings.checked("Z-INV-10", adoptions_,
-                     format("epochs adopted, {} proposals acknowledged", acks_));
+                     Phrase("epochs adopted, {} proposals acknowledged", acks_));
   }
 
  private:
@@ -78,11 +78,11 @@ class Epochs : public SelectiveChecker {
     std::int64_t told = 0;   // the last epoch that it told a leader it had promised
   };
 
-  static void broken(std::string what, sim::EventId before, const sim::TraceEvent& event,
+  static void broken(Phrase what, sim::EventId before, const sim::TraceEvent& event,
                      Findings& findings) {
     std::vector<sim::EventId> facts;
     if (before != sim::EventId()) facts.push_back(before);
-    findings.violation("Z-INV-10", format("{} {}", event.node_name, what), std::move(facts));
+    findings.violation("Z-INV-10", Phrase("{} {}", event.node_name, what), std::move(facts));
   }
 
   // Whether an ack before the sync is more than what the settings allow.
@@ -90,8 +90,8 @@ class Epochs : public SelectiveChecker {
     if (!force_sync_)
       findings.breach(
           {.clause = "Z-INV-10",
-           .message =
-               "writes were at risk: a server acknowledged data that it had not synced to disk",
+           .message = Phrase(
+               "writes were at risk: a server acknowledged data that it had not synced to disk"),
            .is_only_risk = true},
           {&excuses::no_force_sync});
     return force_sync_;
@@ -101,10 +101,10 @@ class Epochs : public SelectiveChecker {
     ++adoptions_;
     auto& member = members_[std::string(event.node_name)];
     if (epoch < member.current)
-      broken(format("adopts epoch {} after epoch {}", epoch, member.current), member.adoption,
+      broken(Phrase("adopts epoch {} after epoch {}", epoch, member.current), member.adoption,
              event, findings);
     if (epoch > member.accepted)
-      broken(format("adopts epoch {}, but has accepted only {}", epoch, member.accepted),
+      broken(Phrase("adopts epoch {}, but has accepted only {}", epoch, member.accepted),
              member.promise, event, findings);
     member.current = member.synced_current = epoch;
     member.adoption = event.id;
@@ -114,19 +114,19 @@ class Epochs : public SelectiveChecker {
                   Findings& findings) {
     auto& member = members_[std::string(event.node_name)];
     if (read.accepted < member.synced_accepted)
-      broken(format("starts with accepted epoch {}, but had accepted {} before", read.accepted,
+      broken(Phrase("starts with accepted epoch {}, but had accepted {} before", read.accepted,
                     member.synced_accepted),
              member.promise, event, findings);
     if (read.current < member.synced_current)
       broken(
-          format("starts with epoch {}, but had adopted {}", read.current, member.synced_current),
+          Phrase("starts with epoch {}, but had adopted {}", read.current, member.synced_current),
           member.adoption, event, findings);
     if (read.current > read.accepted)
       broken(
-          format("starts with epoch {}, above its accepted epoch {}", read.current, read.accepted),
+          Phrase("starts with epoch {}, above its accepted epoch {}", read.current, read.accepted),
           {}, event, findings);
     if (epoch_of(read.zxid) > read.accepted)
-      broken(format("starts with zxid {}, whose epoch is above its accepted epoch {}",
+      broken(Phrase("starts with zxid {}, whose epoch is above its accepted epoch {}",
                     hex_of(read.zxid), read.accepted),
              {}, event, findings);
     member.accepted = read.accepted;
@@ -138,13 +138,13 @@ class Epochs : public SelectiveChecker {
     auto& member = members_[std::string(event.node_name)];
     if (!told.counts) return;
     if (member.accepted != told.epoch)
-      broken(format("acknowledges the new epoch {} to its leader while the accepted epoch on its "
+      broken(Phrase("acknowledges the new epoch {} to its leader while the accepted epoch on its "
                     "disk is {}",
                     told.epoch, member.accepted),
              member.promise, event, findings);
     if (member.told == told.epoch) {
       findings.violation("Z-DI-5",
-                         format("{} accepts epoch {} a second time", event.node_name, told.epoch));
+                         Phrase("{} accepts epoch {} a second time", event.node_name, told.epoch));
     }
     member.told = told.epoch;
   }
@@ -156,20 +156,20 @@ class Epochs : public SelectiveChecker {
     followers.insert(std::string(event.node_name));
     if (ensemble_.is_quorum(followers)) return;
     findings.violation(
-        "Z-SY-7", format("{} becomes leader of epoch {}, which only {} have joined",
+        "Z-SY-7", Phrase("{} becomes leader of epoch {}, which only {} have joined",
                          event.node_name, epoch, joined({followers.begin(), followers.end()})));
   }
 
   void judge_ack(std::int64_t epoch, const sim::TraceEvent& event, Findings& findings) {
     auto& member = members_[std::string(event.node_name)];
     if (member.current != epoch)
-      broken(format("acknowledges epoch {} with {} on its disk", epoch, member.current),
+      broken(Phrase("acknowledges epoch {} with {} on its disk", epoch, member.current),
              member.adoption, event, findings);
     // A second time after UPTODATE, when proposals may be under way (Z-SY-8): nobody counts that.
     if (std::exchange(member.has_acked, true)) return;
     const auto& log = logs_->of(event.node_name);
     if ((log.replacing() || !log.holds_durably(log.last())) && is_early(findings))
-      broken(format("acknowledges epoch {} before its history is durable", epoch), {}, event,
+      broken(Phrase("acknowledges epoch {} before its history is durable", epoch), {}, event,
              findings);
   }
 

@@ -6,7 +6,7 @@
 #include "harness/scenario/hazard_watch.h"
 #include "models/zookeeper/ensemble_facts.h"
 #include "scenarios/zookeeper/excuses.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -25,9 +25,9 @@ class ForgottenHistory : public HazardWatch {
       committed_ = std::max(committed_, commit->zxid);
     } else if (const auto* leader = event.as<zookeeper::LeaderEstablished>()) {
       if (wipe_ && leader->epoch <= epoch_)
-        old_epoch_ = after_wipe(format("has epoch {} again", leader->epoch), event.id);
+        old_epoch_ = after_wipe(Phrase("has epoch {} again", leader->epoch), event.id);
       if (wipe_ && leader->zxid < committed_)
-        lost_commits_ = after_wipe("lacks committed writes", event.id);
+        lost_commits_ = after_wipe(Phrase("lacks committed writes"), event.id);
       epoch_ = std::max(epoch_, leader->epoch);
     }
   }
@@ -40,9 +40,9 @@ class ForgottenHistory : public HazardWatch {
   }
 
  private:
-  Grant after_wipe(const std::string& what, sim::EventId established) const {
+  Grant after_wipe(const Phrase& what, sim::EventId established) const {
     return {wipe_.excuse,
-            format("{} lost its disk, and a later ZooKeeper leader {}", wipe_.why, what),
+            Phrase("{} lost its disk, and a later ZooKeeper leader {}", wipe_.why, what),
             {wipe_.evidence.front(), established}};
   }
 

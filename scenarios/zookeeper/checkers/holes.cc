@@ -8,7 +8,7 @@
 #include "scenarios/zookeeper/views/by_zxid.h"
 #include "scenarios/zookeeper/views/horizon.h"
 #include "scenarios/zookeeper/views/member_logs.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -36,7 +36,7 @@ class Holes : public SelectiveChecker {
     logs_.on_fact(event);
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.checked("Z-INV-7", appends_, "transactions logged");
+    findings.checked("Z-INV-7", appends_, Phrase("transactions logged"));
   }
 
  private:
@@ -57,7 +57,7 @@ class Holes : public SelectiveChecker {
     const auto expected = epoch_of(last) == epoch ? counter_of(last) + 1 : 1;
     if (counter_of(zxid) != expected) {
       findings.violation("Z-INV-7",
-                         format("{} proposes zxid {}, but the next counter of its epoch is {}",
+                         Phrase("{} proposes zxid {}, but the next counter of its epoch is {}",
                                 event.node_name, hex_of(zxid), expected));
     }
     proposals_.try_emplace(zxid, Proposal{last, event.id});
@@ -75,7 +75,7 @@ class Holes : public SelectiveChecker {
     if (is_marker ? counter_of(zxid) == 1 : proposal->second.before == last) return;
     findings.violation(
         "Z-INV-7",
-        format("{} logs zxid {} right after {}, but its leader had {} before it", event.node_name,
+        Phrase("{} logs zxid {} right after {}, but its leader had {} before it", event.node_name,
                hex_of(zxid), hex_of(last), hex_of(proposal->second.before)),
         {proposal->second.fact});
   }

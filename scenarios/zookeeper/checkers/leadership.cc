@@ -11,7 +11,7 @@
 #include "scenarios/zookeeper/excuses.h"
 #include "scenarios/zookeeper/views/by_zxid.h"
 #include "scenarios/zookeeper/views/horizon.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 #include "sim/trace/shared_view.h"
 
@@ -48,7 +48,7 @@ class Leadership : public SelectiveChecker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.checked("Z-INV-1", elections_, "leaders established");
+    findings.checked("Z-INV-1", elections_, Phrase("leaders established"));
     findings.checked("Z-INV-22", static_cast<std::int64_t>(earlier_ + contents_.size()),
                      "transactions");
   }
@@ -67,7 +67,7 @@ class Leadership : public SelectiveChecker {
     const auto [at, is_new] =
         leaders_.try_emplace(epoch, Told{std::string(event.node_name), event.id});
     if (is_new || at->second.node == event.node_name) return;
-    auto message = format("{} becomes leader of epoch {}, which {} already leads", event.node_name,
+    auto message = Phrase("{} becomes leader of epoch {}, which {} already leads", event.node_name,
                           epoch, at->second.node);
     if (epoch <= forgotten_) {
       findings.breach({"Z-INV-1", Harm::divergence, std::move(message), {}, 1, {at->second.fact}},
@@ -82,7 +82,7 @@ class Leadership : public SelectiveChecker {
     if (epoch == 0) return;  // a standalone server's, which nobody elects
     const auto leader = leaders_.find(epoch);
     if (leader != leaders_.end() && leader->second.node == event.node_name) return;
-    findings.violation("Z-INV-1", format("{} proposes zxid {} in epoch {}, which it does not lead",
+    findings.violation("Z-INV-1", Phrase("{} proposes zxid {} in epoch {}, which it does not lead",
                                          event.node_name, hex_of(zxid), epoch));
   }
   void take_content(Zxid zxid, std::uint64_t hash, std::string_view deed,
@@ -92,7 +92,7 @@ class Leadership : public SelectiveChecker {
         contents_.try_emplace(zxid, Content{hash, {std::string(event.node_name), event.id}});
     if (is_new || at->second.hash == hash) return;
     findings.violation("Z-INV-22",
-                       format("{} {} a transaction with zxid {} that differs from the one on {}",
+                       Phrase("{} {} a transaction with zxid {} that differs from the one on {}",
                               event.node_name, deed, hex_of(zxid), at->second.by.node),
                        {at->second.by.fact});
   }

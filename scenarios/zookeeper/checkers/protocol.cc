@@ -5,7 +5,7 @@
 #include "models/zookeeper/ensemble_facts.h"
 #include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/excuses.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -22,7 +22,7 @@ class Protocol : public SelectiveChecker {
       disk_was_lost_ = true;
     } else if (const auto* violated = event.as<zookeeper::ProtocolViolated>()) {
       auto message =
-          format("{} reports a protocol violation by its peer: {}", event.node_name, violated->why);
+          Phrase("{} reports a protocol violation by its peer: {}", event.node_name, violated->why);
       if (disk_was_lost_) {
         findings.breach({"Z-INV-24", Harm::divergence, std::move(message)},
                         {&excuses::lost_zookeeper_disk});
@@ -32,7 +32,7 @@ class Protocol : public SelectiveChecker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.checked("Z-INV-24", synchronized_, "learners synchronised");
+    findings.checked("Z-INV-24", synchronized_, Phrase("learners synchronised"));
   }
 
  private:

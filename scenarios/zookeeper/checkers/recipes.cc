@@ -12,7 +12,7 @@
 #include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/excuses.h"
 #include "scenarios/zookeeper/views/znode_history.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -48,10 +48,10 @@ class Recipes : public Checker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.checked("Z-RC-4", heads_, "locks acquired or elections won");
-    findings.checked("Z-RC-5", entries_, "barrier crossings");
-    findings.checked("Z-RC-6", lists_, "membership lists");
-    findings.checked("Z-RC-7", additions_, "counter values");
+    findings.checked("Z-RC-4", heads_, Phrase("locks acquired or elections won"));
+    findings.checked("Z-RC-5", entries_, Phrase("barrier crossings"));
+    findings.checked("Z-RC-6", lists_, Phrase("membership lists"));
+    findings.checked("Z-RC-7", additions_, Phrase("counter values"));
   }
 
  private:
@@ -91,7 +91,7 @@ class Recipes : public Checker {
       // It may have come only after the list was made that this client has seen; but then its
       // number is greater. One that is smaller was there before.
       findings.violation(headed.line == "/election" ? "Z-RC-2" : "Z-RC-4",
-                         format("{} acquires {} with {}, although {} is ahead of it",
+                         Phrase("{} acquires {} with {}, although {} is ahead of it",
                                 event.node_name, headed.line, headed.place, name));
       return;
     }
@@ -103,14 +103,14 @@ class Recipes : public Checker {
     if (used.token < newest.zxid) {
       if (used.accepted) {
         findings.violation("Z-RC-3",
-                           format("the resource guarded by {} accepted a request from {} with the "
+                           Phrase("the resource guarded by {} accepted a request from {} with the "
                                   "stale fencing token {}",
                                   used.line, event.node_name, hex_of(used.token)),
                            {newest.fact});
       } else {
         findings.breach({"Z-RC-3",
                          Harm::lost_locks,
-                         "a client used a lock that it had lost, and was fenced off",
+                         Phrase("a client used a lock that it had lost, and was fenced off"),
                          {},
                          1,
                          {newest.fact}},
@@ -130,7 +130,7 @@ class Recipes : public Checker {
       if (*at != prefix + "ready") ++present;
     }
     if (present >= entered.participants || had_gap_) return;
-    findings.violation("Z-RC-5", format("{} opened for {} of {} participants", entered.barrier,
+    findings.violation("Z-RC-5", Phrase("{} opened for {} of {} participants", entered.barrier,
                                         present, entered.participants));
   }
 
@@ -139,7 +139,7 @@ class Recipes : public Checker {
     ++lists_;
     const auto& members = seen.members;
     if (std::find(members.begin(), members.end(), event.node_name) != members.end()) return;
-    findings.violation("Z-RC-6", format("{} has joined {}, but is not in the member list",
+    findings.violation("Z-RC-6", Phrase("{} has joined {}, but is not in the member list",
                                         event.node_name, seen.group));
   }
 
@@ -150,7 +150,7 @@ class Recipes : public Checker {
     const auto [at, is_new] = values.try_emplace({added.path, added.value}, event.id);
     if (is_new) return;
     findings.violation("Z-RC-7",
-                       format("two clients incremented {} to {}", added.path, added.value),
+                       Phrase("two clients incremented {} to {}", added.path, added.value),
                        {at->second});
   }
 

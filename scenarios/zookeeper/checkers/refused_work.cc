@@ -8,7 +8,7 @@
 #include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/views/by_zxid.h"
 #include "scenarios/zookeeper/views/horizon.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -38,7 +38,7 @@ class RefusedWork : public SelectiveChecker {
     } else if (const auto* deleted = event.as<zookeeper::ZnodeDeleted>()) {
       change(deleted->zxid, deleted->path, event, findings);
     } else if (const auto* opened = event.as<zookeeper::SessionCreated>()) {
-      change(opened->zxid, "a session", event, findings);
+      change(opened->zxid, Phrase("a session"), event, findings);
     } else if (const auto* reply = event.as<zookeeper::ReplyReceived>()) {
       take_reply(*reply, event, findings);
     } else if (const auto* started = event.as<zookeeper::ServerStarted>()) {
@@ -49,7 +49,7 @@ class RefusedWork : public SelectiveChecker {
   }
   void at_end(const Ending&, Findings& findings) override {
     findings.checked("Z-INV-21", static_cast<std::int64_t>(earlier_ + refused_.size()),
-                     "writes rejected");
+                     Phrase("writes rejected"));
   }
 
  private:
@@ -58,7 +58,7 @@ class RefusedWork : public SelectiveChecker {
     sim::EventId fact;
   };
   struct Changed {
-    std::string what;
+    Phrase what;
     sim::EventId fact;
   };
 
@@ -81,17 +81,16 @@ class RefusedWork : public SelectiveChecker {
     if (found != changed_.end())
       broken(zxid, clause, found->second.what, found->second.fact, findings);
   }
-  void change(Zxid zxid, const std::string& what, const sim::TraceEvent& event,
-              Findings& findings) {
+  void change(Zxid zxid, const Phrase& what, const sim::TraceEvent& event, Findings& findings) {
     changed_[zxid] = {what, event.id};
     const auto found = refused_.find(zxid);
     if (found != refused_.end())
       broken(zxid, found->second.clause, what, found->second.fact, findings);
   }
-  static void broken(Zxid zxid, const std::string& clause, const std::string& what,
-                     sim::EventId other, Findings& findings) {
+  static void broken(Zxid zxid, const std::string& clause, const Phrase& what, sim::EventId other,
+                     Findings& findings) {
     findings.violation(
-        clause, format("the write at zxid {} was rejected, but changed {}", hex_of(zxid), what),
+        clause, Phrase("the write at zxid {} was rejected, but changed {}", hex_of(zxid), what),
         {other});
   }
 

@@ -7,7 +7,7 @@
 #include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/views/first_told.h"
 #include "scenarios/zookeeper/views/znode_history.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -38,7 +38,7 @@ class SequenceNumbers : public SelectiveChecker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.checked("Z-INV-15", numbers_, "sequential znodes");
+    findings.checked("Z-INV-15", numbers_, Phrase("sequential znodes"));
   }
 
  private:
@@ -54,7 +54,7 @@ class SequenceNumbers : public SelectiveChecker {
     const auto [at, is_first] = last_.try_emplace(std::string(zookeeper::parent_of(created.path)));
     auto& last = at->second;
     if (!is_first && number <= last.number) {
-      findings.violation("Z-INV-15", format("{} is created after {}", created.path, last.path),
+      findings.violation("Z-INV-15", Phrase("{} is created after {}", created.path, last.path),
                          {last.fact});
     }
     last = {number, created.path, event.id};

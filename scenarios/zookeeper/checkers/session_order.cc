@@ -11,7 +11,7 @@
 #include "models/zookeeper/service/reply_facts.h"
 #include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/views/horizon.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -48,13 +48,13 @@ class SessionOrder : public SelectiveChecker {
       if (odd->error == ErrorCode::unimplemented) return;
       findings.violation(
           "Z-INV-16",
-          format("session {} got the reply to request {} while it expected the reply to {}",
+          Phrase("session {} got the reply to request {} while it expected the reply to {}",
                  hex_of(odd->session), odd->xid, odd->expected));
     }
   }
   void at_end(const Ending&, Findings& findings) override {
     findings.checked("Z-INV-16", replies_,
-                     format("replies to {} sessions", earlier_ + sessions_.size()));
+                     Phrase("replies to {} sessions", earlier_ + sessions_.size()));
   }
 
  private:
@@ -72,7 +72,7 @@ class SessionOrder : public SelectiveChecker {
     const auto at = std::find(waiting.begin(), waiting.end(), reply.xid);
     if (at != waiting.begin() && at != waiting.end()) {
       findings.violation("Z-INV-16",
-                         format("session {} got the reply to request {} before the reply to {}",
+                         Phrase("session {} got the reply to request {} before the reply to {}",
                                 hex_of(reply.session), reply.xid, waiting.front()));
     }
     if (at != waiting.end()) waiting.erase(at);
@@ -80,7 +80,7 @@ class SessionOrder : public SelectiveChecker {
     if (reply.zxid <= Zxid() || reply.op == OpCode::auth || reply.op == OpCode::sasl) return;
     if (reply.zxid < session.last) {
       findings.violation("Z-INV-16",
-                         format("session {} got a reply at zxid {} after one at {}",
+                         Phrase("session {} got a reply at zxid {} after one at {}",
                                 hex_of(reply.session), hex_of(reply.zxid), hex_of(session.last)),
                          {session.fact});
     }
@@ -93,7 +93,7 @@ class SessionOrder : public SelectiveChecker {
                    Findings& findings) const {
     const auto cut_off = cut_off_.find(server);
     if (cut_off == cut_off_.end() || cut_off->second != replied.zxid) return;
-    findings.violation("Z-SE-15", format("{} answered the write {} of session {}, which has moved",
+    findings.violation("Z-SE-15", Phrase("{} answered the write {} of session {}, which has moved",
                                          server, hex_of(replied.zxid), hex_of(replied.session)));
   }
 

@@ -7,7 +7,7 @@
 #include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/views/first_told.h"
 #include "scenarios/zookeeper/views/horizon.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -54,7 +54,7 @@ class Sessions : public SelectiveChecker {
   void at_end(const Ending&, Findings& findings) override {
     findings.checked("Z-INV-12", static_cast<std::int64_t>(earlier_ + sessions_.size()),
                      "sessions");
-    findings.checked("Z-INV-13", expiries_, "sessions expired");
+    findings.checked("Z-INV-13", expiries_, Phrase("sessions expired"));
   }
 
  private:
@@ -74,7 +74,7 @@ class Sessions : public SelectiveChecker {
     if (session.created && *session.created != created.zxid) {
       findings.violation(
           "Z-INV-12",
-          format("session id {} was assigned at zxid {} and again at {}", hex_of(created.session),
+          Phrase("session id {} was assigned at zxid {} and again at {}", hex_of(created.session),
                  hex_of(*session.created), hex_of(created.zxid)),
           {session.fact});
     }
@@ -87,7 +87,7 @@ class Sessions : public SelectiveChecker {
              Findings& findings) {
     if (closed.left_behind != 0) {
       findings.violation("Z-INV-12",
-                         format("session {} is closed, but {} of its ephemeral znodes still exist",
+                         Phrase("session {} is closed, but {} of its ephemeral znodes still exist",
                                 hex_of(closed.session), closed.left_behind));
     }
     if (!told_.is_news(event.node_name, closed.zxid)) return;
@@ -95,7 +95,7 @@ class Sessions : public SelectiveChecker {
     if (closed.left_behind == 0 && !session.ephemerals.empty()) {
       findings.violation(
           "Z-INV-12",
-          format("session {} is closed, but its ephemeral znode {} has not been deleted",
+          Phrase("session {} is closed, but its ephemeral znode {} has not been deleted",
                  hex_of(closed.session), *session.ephemerals.begin()));
     }
     if (!session.closed) {
@@ -109,7 +109,7 @@ class Sessions : public SelectiveChecker {
     if (node.ephemeral_owner == SessionId()) return;
     auto& owner = sessions_[node.ephemeral_owner];
     if (is_complete_ && !owner.created) {
-      findings.violation("Z-INV-12", format("{} belongs to session {}, which was never opened",
+      findings.violation("Z-INV-12", Phrase("{} belongs to session {}, which was never opened",
                                             node.path, hex_of(node.ephemeral_owner)));
     }
     if (node.ephemeral_owner != node.session)
@@ -122,7 +122,7 @@ class Sessions : public SelectiveChecker {
     const auto found = sessions_.find(id);
     if (found == sessions_.end() || !found->second.closed || zxid <= *found->second.closed) return;
     findings.violation("Z-INV-12",
-                       format("session {} modified {} at zxid {}, after it was closed at {}",
+                       Phrase("session {} modified {} at zxid {}, after it was closed at {}",
                               hex_of(id), path, hex_of(zxid), hex_of(*found->second.closed)),
                        {found->second.fact});
   }
@@ -132,9 +132,9 @@ class Sessions : public SelectiveChecker {
     ++expiries_;
     if (expired.silence >= expired.timeout) return;
     findings.violation(
-        "Z-INV-13", format("{} expired session {} after {} of inactivity, before its timeout of {}",
-                           event.node_name, hex_of(expired.session), to_text(expired.silence),
-                           to_text(expired.timeout)));
+        "Z-INV-13",
+        Phrase("{} expired session {} after {} of inactivity, before its timeout of {}",
+               event.node_name, hex_of(expired.session), expired.silence, expired.timeout));
   }
 
   sim::SharedView<Horizon> horizon_;

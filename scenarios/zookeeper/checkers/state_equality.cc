@@ -8,7 +8,7 @@
 #include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/views/by_zxid.h"
 #include "scenarios/zookeeper/views/horizon.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -51,7 +51,7 @@ class StateEquality : public SelectiveChecker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.checked("Z-INV-9", compared_, "states compared");
+    findings.checked("Z-INV-9", compared_, Phrase("states compared"));
   }
 
  private:
@@ -72,7 +72,7 @@ class StateEquality : public SelectiveChecker {
     const auto& other = at->second;
     if (other.digest == digest) return;
     findings.violation(is_from_disk || other.is_from_disk ? "Z-INV-8" : "Z-INV-9",
-                       format("at zxid {} the state of {} differs from that of {}", hex_of(zxid),
+                       Phrase("at zxid {} the state of {} differs from that of {}", hex_of(zxid),
                               event.node_name, other.node),
                        {other.fact});
   }
@@ -83,7 +83,7 @@ class StateEquality : public SelectiveChecker {
     ++compared_;
     if (found->second.digest == replayed.digest) return;
     findings.violation("Z-INV-8",
-                       format("replaying snapshot {} of {} and its log gives a state at zxid {} "
+                       Phrase("replaying snapshot {} of {} and its log gives a state at zxid {} "
                               "that differs from what {} served",
                               hex_of(replayed.snapshot), replayed.server, hex_of(replayed.zxid),
                               found->second.node),

@@ -9,7 +9,7 @@
 #include "models/zookeeper/facts.h"
 #include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/excuses.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -61,14 +61,18 @@ class Syncs : public SelectiveChecker {
     ++syncs_;
     if (reply.zxid >= due.zxid) return;
     if (epoch_of(reply.zxid) < newest_epoch_) {  // Z-SN-3
-      findings.breach(
-          {"Z-INV-20", Harm::stale_reads, "a deposed leader answered a sync", {}, 1, {due.fact}},
-          {&excuses::deposed_sync});
+      findings.breach({"Z-INV-20",
+                       Harm::stale_reads,
+                       Phrase("a deposed leader answered a sync"),
+                       {},
+                       1,
+                       {due.fact}},
+                      {&excuses::deposed_sync});
       return;
     }
     findings.violation(
         "Z-INV-20",
-        format("the sync of session {} was answered at zxid {}, but {} was committed "
+        Phrase("the sync of session {} was answered at zxid {}, but {} was committed "
                "before it was sent",
                hex_of(reply.session), hex_of(reply.zxid), hex_of(due.zxid)),
         {due.fact});

@@ -6,7 +6,7 @@
 #include "models/zookeeper/wire/path.h"
 #include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/views/first_told.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -32,7 +32,7 @@ class Tree : public SelectiveChecker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.checked("Z-INV-14", changes_, "znode changes");
+    findings.checked("Z-INV-14", changes_, Phrase("znode changes"));
   }
 
  private:
@@ -61,16 +61,16 @@ class Tree : public SelectiveChecker {
     auto* parent = find(zookeeper::parent_of(created.path));
     if (parent == nullptr && is_complete_) {
       findings.violation("Z-INV-14",
-                         format("{} is created, but its parent does not exist", created.path));
+                         Phrase("{} is created, but its parent does not exist", created.path));
     }
     if (parent != nullptr && parent->owner != SessionId()) {
-      findings.violation("Z-INV-14", format("{} is created under an ephemeral znode", created.path),
+      findings.violation("Z-INV-14", Phrase("{} is created under an ephemeral znode", created.path),
                          {parent->fact});
     }
     const auto [at, is_new] =
         nodes_.try_emplace(created.path, Node{.owner = created.ephemeral_owner, .fact = event.id});
     if (!is_new) {
-      findings.violation("Z-INV-14", format("{} is created, but already exists", created.path),
+      findings.violation("Z-INV-14", Phrase("{} is created, but already exists", created.path),
                          {at->second.fact});
     } else if (parent != nullptr) {
       ++parent->children;
@@ -82,11 +82,11 @@ class Tree : public SelectiveChecker {
     auto* node = find(changed.path);
     if (node == nullptr) {
       if (is_complete_)
-        findings.violation("Z-INV-14", format("{} is set, but does not exist", changed.path));
+        findings.violation("Z-INV-14", Phrase("{} is set, but does not exist", changed.path));
       node = &nodes_[changed.path];
     } else if (changed.version != node->version + 1) {
       findings.violation("Z-INV-14",
-                         format("{} is set to version {} after version {}", changed.path,
+                         Phrase("{} is set to version {} after version {}", changed.path,
                                 changed.version, node->version),
                          {node->fact});
     }
@@ -98,12 +98,12 @@ class Tree : public SelectiveChecker {
     const auto* node = find(deleted.path);
     if (node == nullptr) {
       if (is_complete_)
-        findings.violation("Z-INV-14", format("{} is deleted, but does not exist", deleted.path));
+        findings.violation("Z-INV-14", Phrase("{} is deleted, but does not exist", deleted.path));
       return;
     }
     if (node->children > 0) {
       findings.violation("Z-INV-14",
-                         format("{} is deleted with {} children", deleted.path, node->children));
+                         Phrase("{} is deleted with {} children", deleted.path, node->children));
     }
     nodes_.erase(deleted.path);
     if (auto* parent = find(zookeeper::parent_of(deleted.path))) --parent->children;
@@ -112,19 +112,19 @@ class Tree : public SelectiveChecker {
   static void judge_stat(const zookeeper::ReplyReceived& reply, Findings& findings) {
     if (!reply.stat || reply.error != zookeeper::ErrorCode::ok) return;
     const auto& stat = *reply.stat;
-    const auto broken = [&](std::string_view what) {
-      findings.violation("Z-INV-14", format("the Stat of {} at zxid {}: {}", reply.path,
+    const auto broken = [&](const Phrase& what) {
+      findings.violation("Z-INV-14", Phrase("the Stat of {} at zxid {}: {}", reply.path,
                                             hex_of(reply.zxid), what));
     };
     const bool is_builtin = reply.path == "/" || reply.path.starts_with("/zookeeper");
-    if (!is_builtin && stat.czxid > stat.mzxid) broken("mzxid before czxid");
-    if (!is_builtin && stat.czxid > stat.pzxid) broken("pzxid before czxid");
+    if (!is_builtin && stat.czxid > stat.mzxid) broken(Phrase("mzxid before czxid"));
+    if (!is_builtin && stat.czxid > stat.pzxid) broken(Phrase("pzxid before czxid"));
     if (reply.op == zookeeper::OpCode::get_data && stat.data_length != reply.data_bytes)
-      broken("dataLength does not match the data");
+      broken(Phrase("dataLength does not match the data"));
     if (reply.children && stat.num_children != *reply.children)
-      broken("numChildren does not match the list of children");
+      broken(Phrase("numChildren does not match the list of children"));
     if (stat.ephemeral_owner != SessionId() && stat.num_children != 0)
-      broken("an ephemeral znode has children");
+      broken(Phrase("an ephemeral znode has children"));
   }
 
   FirstTold told_;

@@ -8,7 +8,7 @@
 #include "models/zookeeper/facts.h"
 #include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/views/client_view.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -50,7 +50,7 @@ class WatchEvents : public Checker {
     }
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.checked("Z-INV-19", events_, "watch events");
+    findings.checked("Z-INV-19", events_, Phrase("watch events"));
   }
 
  private:
@@ -104,7 +104,7 @@ class WatchEvents : public Checker {
         if (due.empty() || is_in_doubt(path, from, reply.zxid)) continue;
         findings.violation(
             "Z-INV-19",
-            format("session {} watches {} and got a reply at zxid {}, but no event for the change "
+            Phrase("session {} watches {} and got a reply at zxid {}, but no event for the change "
                    "at {}",
                    hex_of(reply.session), path, hex_of(reply.zxid), hex_of(due.front())),
             {watch.fact});
@@ -123,7 +123,7 @@ class WatchEvents : public Checker {
       const auto due = view_->history().changes(path, from, reply.zxid);
       if (told >= due.size() || is_in_doubt(path, from, reply.zxid)) continue;
       findings.violation("Z-WT-6",
-                         format("session {} has a persistent watch on {}, which changed {} times "
+                         Phrase("session {} has a persistent watch on {}, which changed {} times "
                                 "up to zxid {}, but received {} events",
                                 hex_of(reply.session), path, due.size(), hex_of(reply.zxid), told),
                          {watch.fact});
@@ -137,7 +137,7 @@ class WatchEvents : public Checker {
         client.child.contains(reply.path))
       return;
     findings.violation("Z-WT-16",
-                       format("the server confirmed that session {} watches {}, but it does not",
+                       Phrase("the server confirmed that session {} watches {}, but it does not",
                               hex_of(reply.session), reply.path));
   }
 
@@ -177,7 +177,7 @@ class WatchEvents : public Checker {
     if (!has_data && !has_child) {
       if (is_deletion && client.listed_twice.erase(event.path) > 0) return;
       findings.violation("Z-INV-19",
-                         format("session {} received {} for {}, which it does not watch",
+                         Phrase("session {} received {} for {}, which it does not watch",
                                 hex_of(event.session), name_of(event.type), event.path));
       return;
     }
@@ -194,7 +194,7 @@ class WatchEvents : public Checker {
     if (!has_changed) {
       findings.violation(
           "Z-INV-19",
-          format("session {} received {} for {}, which has not changed since zxid {}",
+          Phrase("session {} received {} for {}, which has not changed since zxid {}",
                  hex_of(event.session), name_of(event.type), event.path, hex_of(since)),
           {has_data ? data->second.fact : child->second.fact});
     }

@@ -10,7 +10,7 @@
 #include "scenarios/zookeeper/checkers/checkers.h"
 #include "scenarios/zookeeper/views/by_zxid.h"
 #include "scenarios/zookeeper/views/client_view.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -132,13 +132,13 @@ class LinearizableWrites : public Checker {
     if (view_->horizon().has_moved()) erase_below(view_->horizon().zxid(), zxids_);
     if (view_->is_unasked()) {
       findings.violation(
-          "Z-INV-17", format("a write took effect twice, or without a request from its client: {}",
+          "Z-INV-17", Phrase("a write took effect twice, or without a request from its client: {}",
                              event.sentence()));
     }
     if (view_->belated()) {
       findings.violation(
           "Z-SE-26",
-          format("a write took effect after its session had moved to another server: {}",
+          Phrase("a write took effect after its session had moved to another server: {}",
                  event.sentence()),
           {*view_->belated()});
     }
@@ -151,7 +151,7 @@ class LinearizableWrites : public Checker {
   }
   void at_end(const Ending&, Findings& findings) override {
     findings.checked("Z-INV-17", writes_,
-                     format("answered writes, {} requests of unknown outcome", lost_));
+                     Phrase("answered writes, {} requests of unknown outcome", lost_));
   }
 
  private:
@@ -175,7 +175,7 @@ class LinearizableWrites : public Checker {
     if (*expected != reply.error) {
       findings.violation(
           "Z-INV-17",
-          format("{} of {} at zxid {} returned {}, but in zxid order the result is {}",
+          Phrase("{} of {} at zxid {} returned {}, but in zxid order the result is {}",
                  name_of(asked.op), asked.path, hex_of(reply.zxid), name_of(reply.error),
                  name_of(*expected)),
           facts_of(request, path, reply.zxid));
@@ -186,7 +186,7 @@ class LinearizableWrites : public Checker {
         reply.stat->version != tree.state(path).version) {
       findings.violation(
           "Z-INV-17",
-          format("the set of {} at zxid {} returned version {}, but creates version {}", path,
+          Phrase("the set of {} at zxid {} returned version {}, but creates version {}", path,
                  hex_of(reply.zxid), reply.stat->version, tree.state(path).version),
           facts_of(request, path, reply.zxid));
     }
@@ -205,7 +205,7 @@ class LinearizableWrites : public Checker {
     const auto other = zxids_.find(reply.zxid);
     if (other == zxids_.end()) return true;
     findings.violation("Z-INV-17",
-                       format("two writes were answered with zxid {}", hex_of(reply.zxid)),
+                       Phrase("two writes were answered with zxid {}", hex_of(reply.zxid)),
                        {other->second});
     return false;
   }
@@ -215,7 +215,7 @@ class LinearizableWrites : public Checker {
     const auto& members = request.asked.members;
     if (members.size() != reply.members.size()) {
       findings.violation("Z-INV-17",
-                         format("a multi of {} operations at zxid {} has {} results",
+                         Phrase("a multi of {} operations at zxid {} has {} results",
                                 members.size(), hex_of(reply.zxid), reply.members.size()),
                          {request.fact});
       return false;
@@ -235,7 +235,7 @@ class LinearizableWrites : public Checker {
       if (!expected) return false;
       if (*expected != told) {
         findings.violation("Z-INV-17",
-                           format("{} of {}, operation {} of the multi at zxid {}, returned {}, "
+                           Phrase("{} of {}, operation {} of the multi at zxid {}, returned {}, "
                                   "but in zxid order the result is {}",
                                   name_of(members[i].op), members[i].path, i, hex_of(reply.zxid),
                                   name_of(told), name_of(*expected)),
@@ -247,7 +247,7 @@ class LinearizableWrites : public Checker {
           reply.members[i].version == zookeeper::any_version) {
         findings.violation(
             "Z-MU-5",
-            format("the create2 of {}, operation {} of the multi at zxid {}, returned no Stat",
+            Phrase("the create2 of {}, operation {} of the multi at zxid {}, returned no Stat",
                    members[i].path, i, hex_of(reply.zxid)),
             {request.fact});
         return false;
@@ -267,10 +267,10 @@ class LinearizableWrites : public Checker {
         continue;
       findings.violation(
           std::string(clause),
-          format("a write was acknowledged at zxid {}, but on the servers {} is {}",
+          Phrase("a write was acknowledged at zxid {}, but on the servers {} is {}",
                  hex_of(reply.zxid), path,
-                 found.exists ? format("\"{}\", version {}", found.data, found.version)
-                              : std::string("missing")),
+                 found.exists ? Phrase("\"{}\", version {}", found.data, found.version)
+                              : Phrase("missing")),
           {request.fact});
       return;
     }

@@ -6,7 +6,7 @@
 #include "models/zookeeper/ensemble_facts.h"
 #include "models/zookeeper/facts.h"
 #include "scenarios/zookeeper/checkers/checkers.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -36,7 +36,7 @@ class ZxidOrder : public SelectiveChecker {
     note_log(event);
   }
   void at_end(const Ending&, Findings& findings) override {
-    findings.checked("Z-INV-8", starts_, "times a server started serving");
+    findings.checked("Z-INV-8", starts_, Phrase("times a server started serving"));
   }
 
  private:
@@ -48,7 +48,7 @@ class ZxidOrder : public SelectiveChecker {
   void judge_append(Zxid zxid, const sim::TraceEvent& event, Findings& findings) const {
     const auto logged = logged_.find(event.node_name);
     if (logged == logged_.end() || zxid > logged->second) return;
-    findings.violation("Z-INV-8", format("{} logs zxid {} after {}", event.node_name, hex_of(zxid),
+    findings.violation("Z-INV-8", Phrase("{} logs zxid {} after {}", event.node_name, hex_of(zxid),
                                          hex_of(logged->second)));
   }
   // Where each log ends. A snapshot says nothing of it: a member may serve, and so snapshot, a
@@ -68,7 +68,7 @@ class ZxidOrder : public SelectiveChecker {
     // A marker is no transaction: it says nothing about the last one.
     if (served != served_.end() && zxid < served->second.zxid && counter_of(zxid) != 0) {
       findings.violation("Z-INV-8",
-                         format("{} serves up to zxid {}, but had already served up to {}",
+                         Phrase("{} serves up to zxid {}, but had already served up to {}",
                                 event.node_name, hex_of(zxid), hex_of(served->second.zxid)),
                          {served->second.fact});
     }

@@ -2,7 +2,7 @@
 
 #include "models/zookeeper/ensemble_facts.h"
 #include "models/zookeeper/facts.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -78,7 +78,7 @@ std::set<std::string> EnsembleView::waiting() const {
   return nodes;
 }
 
-std::optional<std::string> EnsembleView::disagreement(const std::set<std::string>& gone) const {
+std::optional<Phrase> EnsembleView::disagreement(const std::set<std::string>& gone) const {
   if (ensemble_.is_standalone()) return std::nullopt;
   const Member* first = nullptr;
   std::string first_name;
@@ -86,17 +86,17 @@ std::optional<std::string> EnsembleView::disagreement(const std::set<std::string
     const auto& node = described.node;
     if (gone.contains(node)) continue;
     const auto found = members_.find(node);
-    if (found == members_.end()) return format("{} is down", node);
+    if (found == members_.end()) return Phrase("{} is down", node);
     const auto& member = found->second;
     if (member.is_stranded) continue;
-    if (member.mode.empty()) return format("{} is not serving clients", node);
+    if (member.mode.empty()) return Phrase("{} is not serving clients", node);
     if (first == nullptr) {
       first = &member;
       first_name = node;
     } else if (member.zxid != first->zxid || member.digest != first->digest) {
-      return format("{} is at zxid {} and {} at {}{}", first_name, hex_of(first->zxid), node,
+      return Phrase("{} is at zxid {} and {} at {}{}", first_name, hex_of(first->zxid), node,
                     hex_of(member.zxid),
-                    member.zxid == first->zxid ? ", with a different state" : "");
+                    member.zxid == first->zxid ? Phrase(", with a different state") : "");
     }
   }
   return std::nullopt;

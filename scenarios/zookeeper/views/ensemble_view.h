@@ -9,6 +9,7 @@
 
 #include "models/zookeeper/wire/ids.h"
 #include "scenarios/zookeeper/plan/ensemble.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -25,7 +26,7 @@ class EnsembleView {
   bool serves(const std::string& node) const;
   /// Why the members outside `gone` do not agree yet; nothing where they do. Stranded voters are
   /// left out. Source: Z-INV-25, Z-DI-10.
-  std::optional<std::string> disagreement(const std::set<std::string>& gone) const;
+  std::optional<Phrase> disagreement(const std::set<std::string>& gone) const;
   /// Those that have elected somebody, maybe themselves, and wait for him or for followers.
   std::set<std::string> waiting() const;
 

@@ -13,7 +13,7 @@
 #include "models/zookeeper/storage/storage.h"
 #include "scenarios/zookeeper/excuses.h"
 #include "scenarios/zookeeper/workloads/zookeeper_workloads.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/disk/disk.h"
 #include "sim/injector.h"
 #include "sim/simulation.h"
@@ -169,9 +169,9 @@ void ZookeeperWorld::healed(const std::set<std::string>& gone) {
 
 std::vector<Pending> ZookeeperWorld::pending() const {
   std::vector<Pending> pending;
-  if (!view_->leader()) pending.push_back({"no leader is established", "Z-INV-24"});
+  if (!view_->leader()) pending.push_back({Phrase("no leader is established"), "Z-INV-24"});
   if (newcomer_ && !newcomer_->is_finished)
-    pending.push_back({"a new client cannot write", "Z-INV-24"});
+    pending.push_back({Phrase("a new client cannot write"), "Z-INV-24"});
   if (const auto why = view_->disagreement(gone_))
     pending.push_back({*why, "Z-INV-25", {}, std::string(pending_replicas)});
   if (pending.empty() && !std::exchange(is_read_back_, true)) read_back();
@@ -187,7 +187,7 @@ std::vector<DeadEnd> ZookeeperWorld::dead_ends() const {
   if (!plan_.ensemble.is_quorum(left)) {
     for (const auto& each : pending())
       hopeless.push_back(
-          dead_end(each, excuses::no_quorum, "too few servers come back to form a quorum"));
+          dead_end(each, excuses::no_quorum, Phrase("too few servers come back to form a quorum")));
     return hopeless;
   }
   const auto why = view_->disagreement(gone_);
@@ -195,14 +195,14 @@ std::vector<DeadEnd> ZookeeperWorld::dead_ends() const {
   // Two histories with the same numbers need not become one again.
   if (history_->is_lost())
     return {dead_end({*why, {}}, excuses::lost_zookeeper_disk,
-                     "committed transactions were lost with a disk")};
+                     Phrase("committed transactions were lost with a disk"))};
   // Who was elected by mistake waits so long for followers before it looks again.
   const auto patience = plan_.settings.init_limit * plan_.settings.tick_time;
   auto absent = view_->waiting();
   absent.insert(gone_.begin(), gone_.end());
   if (simulation_.now() - healed_at_ < patience && !view_->disagreement(absent))
     hopeless.push_back(dead_end({*why, {}}, excuses::long_init_limit,
-                                format("it may wait {} for followers", to_text(patience))));
+                                Phrase("it may wait {} for followers", patience)));
   return hopeless;
 }
 
@@ -222,8 +222,8 @@ void ZookeeperWorld::read_back() const {
   }
 }
 
-std::vector<std::string> ZookeeperWorld::idle() const {
-  std::vector<std::string> lines;
+std::vector<Phrase> ZookeeperWorld::idle() const {
+  std::vector<Phrase> lines;
   auto client = clients_.begin();
   for (const auto& workload : plan_.workloads) {
     std::int64_t succeeded = 0;
@@ -238,8 +238,8 @@ std::vector<std::string> ZookeeperWorld::idle() const {
     }
     if (succeeded > 0) continue;
     lines.push_back(tried == 0 && trouble.empty()
-                        ? format("no client of \"{}\" ever had a session", workload.type)
-                        : format("none of {} operations of \"{}\" succeeded: {}", tried,
+                        ? Phrase("no client of \"{}\" ever had a session", workload.type)
+                        : Phrase("none of {} operations of \"{}\" succeeded: {}", tried,
                                  workload.type, trouble));
   }
   return lines;

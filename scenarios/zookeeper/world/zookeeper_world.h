@@ -10,6 +10,7 @@
 #include "scenarios/zookeeper/views/ensemble_view.h"
 #include "scenarios/zookeeper/views/lost_history.h"
 #include "scenarios/zookeeper/workloads/client_program.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 
@@ -25,7 +26,7 @@ class ZookeeperWorld : public World {
   void healed(const std::set<std::string>& gone) override;
   std::vector<Pending> pending() const override;
   std::vector<DeadEnd> dead_ends() const override;
-  std::vector<std::string> idle() const override;
+  std::vector<Phrase> idle() const override;
   bool has_load() const override { return !plan_.workloads.empty(); }
   std::map<std::string, std::int64_t> counts() const override;
   std::vector<report::Timing> timings(const std::vector<report::Flow>& flows) const override;

@@ -124,7 +124,7 @@ export interface Header {
   templates: Template[];
   views?: View[];
   threads?: string[];
-  faults: { sentence: string; when: string; at: number; machine: number; fact: number }[];
+  faults: { sentence: string; ko?: string; when: string; at: number; machine: number; fact: number }[];
   promises: { checker: string; clause: string; summary: string }[];
   lesson?: Lesson | null;
   violations: Finding[];

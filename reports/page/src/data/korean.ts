@@ -1,47 +1,34 @@
-// Sentences of facts in Korean. Kits bring them for their own facts; where one is missing the English sentence stands.
-// "KIND FIELD=VALUE" is for facts with that value; {field:x} is printed in hexadecimal, {?field} and {*field} are
-// translated as phrases.ts has it. No particle that depends on the word before it stands behind a field: nobody knows
-// how "broker-3" is read.
+// Korean from the catalogue. The engine translates its own messages; the page translates trace events and its own words.
 
-import engine from "../../../../harness/korean.json";
-import gossip from "../../../../scenarios/gossip/korean.json";
-import kafka from "../../../../scenarios/kafka/korean.json";
-import postgres from "../../../../scenarios/postgres/korean.json";
-import traffic from "../../../../scenarios/program_traffic/korean.json";
-import services from "../../../../scenarios/services/korean.json";
-import programs from "../../../../scenarios/user_programs/korean.json";
-import zookeeper from "../../../../scenarios/zookeeper/korean.json";
-import machines from "../machines.ko.json";
-import { filled } from "./phrases";
-import { type Run, hexadecimal, printed } from "./run";
+import { event, state, value } from "korean";
+import { hexadecimal, printed } from "./run";
 
-const sentences: Record<string, string> = {
-  ...machines,
-  ...engine,
-  ...gossip,
-  ...kafka, ...postgres,
-  ...programs,
-  ...services,
-  ...traffic,
-  ...zookeeper,
-};
-const special = Object.keys(sentences)
-  .filter((key) => key.includes(" "))
-  .map((key) => {
-    const [, kind, field, value] = /^(\S+) ([^=]+)=(.*)$/.exec(key)!;
-    return { key, kind, field, value };
+type Entries = Record<string, string | undefined>;
+type Fields = (name: string) => unknown;
+
+/** Returns a text of a closed set, such as a verdict or the name of a chart, in Korean. Any other text stays as it is. */
+export const value_in_korean = (english: string): string => (Object.hasOwn(value, english) && value[english]) || english;
+
+/** Returns `english` with each text replaced by its entry. */
+export const words_in_korean = <Words extends Record<string, string>>(english: Words, entries: Entries): Words =>
+  Object.fromEntries(Object.entries(english).map(([key, text]) => [key, entries[text] ?? text])) as Words;
+
+/** The ids of `entries` are "KIND", or "KIND FIELD=VALUE" for a special case. reports/locales/README.md has the syntax. */
+function renderer(entries: Entries): (kind: string, field: Fields) => string | null {
+  const special = Object.keys(entries).flatMap((id) => {
+    const [, kind, name, wanted] = /^(\S+) ([^=]+)=(.*)$/.exec(id) ?? [];
+    return kind ? [{ id, kind, name, wanted }] : [];
   });
-
-/** One message is no range. */
-const without_ranges_of_one = (text: string): string => text.replace(/오프셋 (\d+)~\1 구간을/g, "오프셋 $1 메시지를");
-
-export const in_korean = (run: Run, fact: number): string | null =>
-  fact_in_korean(run.kind_name(fact), (name) => run.field(fact, name));
-
-export function fact_in_korean(kind: string, field: (name: string) => unknown): string | null {
-  const exact = special.find((one) => one.kind === kind && printed(field(one.field)) === one.value);
-  const sentence = sentences[exact?.key ?? kind];
-  if (!sentence) return null;
-  const text = filled(sentence, (name, is_hex) => (is_hex ? hexadecimal(field(name) ?? 0) : printed(field(name))));
-  return text && without_ranges_of_one(text);
+  return (kind, field) => {
+    const id = special.find((each) => each.kind === kind && printed(field(each.name)) === each.wanted)?.id ?? kind;
+    const text = entries[id]?.replace(/\{(\?)?(\w+)(:x)?\}/g, (_, is_value?: string, name = "", is_hex?: string) => {
+      const text = is_hex ? hexadecimal(field(name) ?? 0) : printed(field(name));
+      return is_value ? value_in_korean(text) : text.replace(/^(-?[\d.]+)s$/, "$1초");
+    });
+    // A range of one offset is one record.
+    return text?.replace(/오프셋 (\d+)~\1 구간을/g, "오프셋 $1 메시지를") ?? null;
+  };
 }
+
+export const event_in_korean = renderer(event);
+export const state_in_korean = renderer(state);

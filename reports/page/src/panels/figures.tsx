@@ -4,7 +4,7 @@ import { effect } from "@preact/signals";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import type { View } from "../data/block";
 import { type Curves, of_view, quantiles, rates } from "../data/curves";
-import { phrase_in_korean } from "../data/phrases";
+import { value_in_korean } from "../data/korean";
 import { has_word, words_of } from "../data/search";
 import type { Page } from "../page";
 import { type Chart, amount, colour_of, hues } from "../picture/chart";
@@ -117,7 +117,7 @@ function OfView({ page, view }: { page: Page; view: View }) {
 }
 
 const in_language = (page: Page, english: string): string =>
-  (page.language.value === "ko" && phrase_in_korean(english)) || english;
+  page.language.value === "ko" ? value_in_korean(english) : english;
 
 export function Figures({ page }: { page: Page }) {
   const words = words_in(page.language.value);

@@ -1,6 +1,6 @@
 // Below the machines: what became of partitions, groups, tasks, a strip each with its states in words.
 
-import { phrase_in_korean } from "../data/phrases";
+import { state_in_korean } from "../data/korean";
 import type { Event } from "../data/run";
 import { type Phase, short_name } from "../data/subjects";
 import type { Pen } from "./pen";
@@ -34,9 +34,9 @@ function hue_of(state: string): number {
   return (hue * 137) % 360;
 }
 
-/** Phrases of states are apart from others: what is closed differs. */
-const told = (page: Page, state: string): string =>
-  (page.language.value === "ko" && phrase_in_korean(`state: ${state}`)) || state;
+function state_text({ run, language }: Page, { fact, state }: Phase): string {
+  return (language.value === "ko" && state_in_korean(run.kind_name(fact), (name) => run.field(fact, name))) || state;
+}
 
 export function draw_strips({ context, frame, colours, page, drawn }: Pen): void {
   const subjects = page.subjects.value.slice(0, frame.strips);
@@ -54,7 +54,7 @@ export function draw_strips({ context, frame, colours, page, drawn }: Pen): void
       drawn.rectangles++;
       if (to - from < 40) continue;
       context.fillStyle = colours.ink;
-      context.fillText(shortened_state(context, told(page, phase.state), to - from - 8), from + 4, top + 8);
+      context.fillText(shortened_state(context, state_text(page, phase), to - from - 8), from + 4, top + 8);
     }
   });
 }
@@ -64,7 +64,7 @@ export function draw_strip_names({ context, frame, colours, page }: Pen): void {
   context.textAlign = "right";
   context.fillStyle = colours.soft;
   page.subjects.value.slice(0, frame.strips).forEach(({ name }, index) => {
-    const short = shortened(context, told(page, short_name(name)), frame.start - 14);
+    const short = shortened(context, short_name(name), frame.start - 14);
     context.fillText(short, frame.start - 10, frame.strip(index) + 8);
   });
   context.textAlign = "left";

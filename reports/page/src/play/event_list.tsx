@@ -1,6 +1,6 @@
 // The notable events up to the instant that is shown, newest first. Each leads to its own instant.
 
-import { fact_in_korean } from "../data/korean";
+import { event_in_korean } from "../data/korean";
 import type { Fact } from "../scene/fact";
 import { type Clock, count_until } from "./clock";
 import { language, seconds_of, words } from "./words";
@@ -8,7 +8,7 @@ import { language, seconds_of, words } from "./words";
 const most_shown = 60;
 
 function Sentence({ fact }: { fact: Fact }) {
-  const korean = language.value === "ko" ? fact_in_korean(fact.kind, (name) => fact.fields[name]) : null;
+  const korean = language.value === "ko" ? (fact.ko ?? event_in_korean(fact.kind, (name) => fact.fields[name])) : null;
   const sentence = korean ?? fact.sentence;
   return (
     <span lang={korean ? "ko" : "en"}>

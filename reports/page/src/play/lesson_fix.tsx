@@ -7,8 +7,8 @@ import { filled_with } from "../scene/words";
 import { setting_name } from "./settings_panel";
 import type { Lesson, LessonRun, LessonSettings, Simulator } from "./simulator";
 import type { LessonProgress } from "./storage";
-import { Harms } from "./verdict_panel";
-import { type Words, said, translated, words } from "./words";
+import { Harms, details_of } from "./verdict_panel";
+import { type Words, said, words } from "./words";
 
 interface Outcome {
   /** With the lesson's seed if all passed, otherwise the first that failed. */
@@ -60,7 +60,7 @@ function Cost({ before, after }: { before: LessonRun; after: LessonRun }) {
 export function Failure({ run: { notes, verdict } }: { run: LessonRun }) {
   if (notes.length > 0) return <p><Marked text={said(notes[0])} /></p>;
   if (verdict.harms.length > 0) return <Harms verdict={verdict} is_whole={false} />;
-  return <p>{translated(verdict.details[0] ?? verdict.headline)}</p>;
+  return <p>{details_of(verdict)[0] ?? verdict.headline}</p>;
 }
 
 interface Props {

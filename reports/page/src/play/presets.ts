@@ -1,5 +1,6 @@
 // The playground's own scenarios. Each is slow enough to watch.
 
+import { playground as entries } from "korean";
 import type { Bilingual } from "../data/block";
 import type { Subject } from "../scene/scene";
 import cdc from "./presets/cdc.toml";
@@ -21,6 +22,8 @@ export interface Preset {
   commands: string[];
 }
 
+const bilingual = (en: string): Bilingual => ({ en, ko: entries[en] ?? en });
+
 const at = "--bootstrap-server localhost:9092";
 const post = (name: string, config: Record<string, string>) =>
   `curl -X POST localhost:8083/connectors -H "Content-Type: application/json" -d '${JSON.stringify({
@@ -38,11 +41,8 @@ export const presets: Preset[] = [
     name: "replication",
     toml: replication,
     subject: "replication",
-    title: { en: "Replication and acks", ko: "복제와 acks" },
-    suggestion: {
-      en: "Cut both links from the leader to the other brokers, wait for a ✓, then kill the leader.",
-      ko: "리더와 다른 브로커 사이의 연결 두 개를 끊고, ✓가 하나 찍힌 뒤 리더를 종료해 보세요.",
-    },
+    title: bilingual("Replication and acks"),
+    suggestion: bilingual("Cut both links from the leader to the other brokers, wait for a ✓, then kill the leader."),
     settings: {
       "workload.0.properties/acks": ["1", "all", "0"],
       "cluster.properties/min.insync.replicas": ["2", "1", "3"],
@@ -54,11 +54,8 @@ export const presets: Preset[] = [
     name: "zookeeper",
     toml: zookeeper,
     subject: "quorum",
-    title: { en: "A ZooKeeper quorum", ko: "ZooKeeper 정족수" },
-    suggestion: {
-      en: "Select the leader, and split it off together with one follower. Which side goes on?",
-      ko: "리더를 선택하고 팔로워 한 대와 함께 떼어 내 보세요. 어느 쪽이 계속 동작할까요?",
-    },
+    title: bilingual("A ZooKeeper quorum"),
+    suggestion: bilingual("Select the leader, and split it off together with one follower. Which side goes on?"),
     settings: { "zookeeper.servers": ["5", "3", "4", "7"], "zookeeper.zoo_cfg/syncLimit": ["5", "2"] },
     commands: [],
   },
@@ -66,11 +63,8 @@ export const presets: Preset[] = [
     name: "kraft",
     toml: kraft,
     subject: "quorum",
-    title: { en: "A KRaft quorum", ko: "KRaft 정족수" },
-    suggestion: {
-      en: "Isolate the leading controller. Then kill a second one, and the leader of orders-0.",
-      ko: "리더 컨트롤러를 격리해 보세요. 그다음 컨트롤러 한 대와 orders-0의 리더도 종료해 보세요.",
-    },
+    title: bilingual("A KRaft quorum"),
+    suggestion: bilingual("Isolate the leading controller. Then kill a second one, and the leader of orders-0."),
     settings: { "cluster.controllers": ["3", "2", "5"] },
     commands: [`kafka-metadata-quorum.sh ${at} describe --status`],
   },
@@ -78,11 +72,8 @@ export const presets: Preset[] = [
     name: "groups",
     toml: groups,
     subject: "groups",
-    title: { en: "A consumer group", ko: "컨슈머 그룹" },
-    suggestion: {
-      en: "Kill a consumer while it has striped records. Who reads them next, and when?",
-      ko: "빗금 친 레코드가 있을 때 그 컨슈머를 종료해 보세요. 그 레코드는 누가 언제 다시 읽을까요?",
-    },
+    title: bilingual("A consumer group"),
+    suggestion: bilingual("Kill a consumer while it has striped records. Who reads them next, and when?"),
     settings: {
       "workload.1.members": ["3", "1", "2", "4"],
       "topic.0.partitions": ["3", "1", "2", "6"],
@@ -98,11 +89,8 @@ export const presets: Preset[] = [
     name: "jdbc-and-cdc",
     toml: cdc,
     subject: "pipeline",
-    title: { en: "JDBC polling and Debezium", ko: "JDBC 폴링과 Debezium" },
-    suggestion: {
-      en: "Update an order with the button under the console. Which target table gets the change?",
-      ko: "콘솔 아래의 단추로 주문 하나를 수정해 보세요. 어느 대상 테이블에 반영될까요?",
-    },
+    title: bilingual("JDBC polling and Debezium"),
+    suggestion: bilingual("Update an order with the button under the console. Which target table gets the change?"),
     settings: { "connector.0.json/mode": ["incrementing", "timestamp+incrementing", "bulk"] },
     commands: ["update orders set status = 'paid' where id = 1;", "delete from orders where id = 2;", "select * from copy.polled;"],
   },
@@ -110,11 +98,8 @@ export const presets: Preset[] = [
     name: "empty",
     toml: empty,
     subject: "pipeline",
-    title: { en: "An empty platform, for tutorials", ko: "튜토리얼용 빈 플랫폼" },
-    suggestion: {
-      en: "Paste a tutorial's commands into the console, or run those under it. The database is mydb, as root with the password test1357.",
-      ko: "튜토리얼의 명령을 콘솔에 붙여 넣거나 그 아래의 명령을 차례로 실행해 보세요. 데이터베이스는 mydb, 계정은 root, 비밀번호는 test1357입니다.",
-    },
+    title: bilingual("An empty platform, for tutorials"),
+    suggestion: bilingual("Paste a tutorial's commands into the console, or run those under it. The database is mydb, as root with the password test1357."),
     settings: {},
     commands: [
       "create table users(id int auto_increment primary key, name varchar(20));",

@@ -20,12 +20,20 @@ export interface Frame {
   facts: Fact[];
 }
 
+export interface HarmTexts {
+  title: string;
+  what: string;
+  why: string;
+  action: string;
+}
+
 export interface Verdict {
   name: string;
   final: boolean;
   headline: string;
   details: string[];
-  harms: { harm: string; title: string; what: string; why: string; action: string }[];
+  ko: { details: string[] };
+  harms: (HarmTexts & { harm: string; ko: HarmTexts })[];
   /** The first violation is lost or wrong data, and no broken invariant. */
   fails_on_data?: boolean;
   fingerprint?: string;

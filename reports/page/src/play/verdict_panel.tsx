@@ -3,27 +3,30 @@
 import { Marked } from "../panels/marked";
 import { filled_with } from "../scene/words";
 import type { Session } from "./session";
-import type { Verdict } from "./simulator";
+import type { HarmTexts, Verdict } from "./simulator";
 import { type Words, seconds_of, translated, words } from "./words";
+
+export const details_of = (verdict: Verdict): string[] => translated<{ details: string[] }>(verdict).details;
 
 /** A lesson shows only `what`: the other two would give its fix away. */
 export function Harms({ verdict, is_whole }: { verdict: Verdict; is_whole: boolean }) {
   const text = words();
+  const harms = verdict.harms.map((each) => ({ harm: each.harm, ...translated<HarmTexts>(each) }));
   return (
     <>
-      {verdict.harms.map(({ harm, title, what, why, action }) => (
+      {harms.map(({ harm, title, what, why, action }) => (
         <div class="harm" key={harm} data-harm={harm}>
           <p>
-            <b>{translated(title)}:</b> {translated(what)}
+            <b>{title}:</b> {what}
           </p>
           {is_whole && why && (
             <p>
-              <b>{text.why}:</b> {translated(why)}
+              <b>{text.why}:</b> {why}
             </p>
           )}
           {is_whole && action && (
             <p>
-              <b>{text.fix}:</b> <Marked text={translated(action)} />
+              <b>{text.fix}:</b> <Marked text={action} />
             </p>
           )}
         </div>
@@ -55,8 +58,8 @@ export function VerdictPanel({ session }: { session: Session }) {
         <details open={verdict.name === "unknown" || verdict.name === "crashed"}>
           <summary>{text.details}</summary>
           {verdict.name === "crashed" && <p>{verdict.headline}</p>}
-          {verdict.details.map((line) => (
-            <p>{translated(line)}</p>
+          {details_of(verdict).map((line) => (
+            <p>{line}</p>
           ))}
           {verdict.fingerprint && (
             <p>

@@ -6,6 +6,8 @@ export interface Fact {
   kind: string;
   level: "trace" | "debug" | "info" | "warn" | "error";
   sentence: string;
+  /** The engine translates the sentence of a fault. */
+  ko?: string;
   fields: Record<string, unknown>;
 }
 

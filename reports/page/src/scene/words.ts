@@ -1,5 +1,8 @@
 // The pictures' own words. Names of nodes, topics and settings are never translated.
 
+import { scene as entries } from "korean";
+import { words_in_korean } from "../data/korean";
+
 export type Language = "en" | "ko";
 
 const english = {
@@ -80,82 +83,7 @@ const english = {
 };
 export type SceneWords = typeof english;
 
-const korean: SceneWords = {
-  replication: "복제",
-  quorum: "정족수",
-  groups: "컨슈머 그룹",
-  pipeline: "JDBC와 CDC",
-  subjects: "그림",
-  nothing: "아직 레코드가 있는 토픽이 없습니다.",
-  up: "실행 중",
-  frozen: "멈춤",
-  down: "종료됨",
-  off: "전원 꺼짐",
-  cut_link: "{}, {} 사이의 연결 끊기",
-  repair_link: "{}, {} 사이의 연결 복구",
-  is_cut: "끊김",
-  partition: "파티션",
-  leader_epoch: "리더 에포크 {}",
-  no_leader: "리더 없음",
-  leader: "리더",
-  follower: "팔로워",
-  candidate: "선출 중",
-  observer: "옵서버",
-  in_sync: "동기화됨",
-  out_of_sync: "ISR에서 빠짐",
-  isr: "ISR: {}",
-  acknowledged: "프로듀서가 받은 응답",
-  high_watermark: "하이 워터마크 {}",
-  visible: "컨슈머는 하이 워터마크 왼쪽의 레코드만 읽을 수 있습니다. 칸에는 오프셋과, 그 레코드를 쓴 리더의 에포크가 적혀 있습니다.",
-  behind: "{}에서 끝남",
-  truncated: "잘라 냄: {}",
-  lost: "유실",
-  lost_records: "응답을 받았지만 유실됨: {}. 새 리더에게 없던 레코드입니다.",
-  offsets: "오프셋 {}",
-  log_of: "{}의 로그: 오프셋 {}에서 끝남",
-  epoch: "에포크 {}",
-  chose: "{} 지지",
-  votes: "{}/{}표",
-  majority: "과반수({}/{}): 리더를 뽑고 커밋할 수 있음",
-  minority: "과반수 미달({}/{}): 커밋할 수 없음",
-  voters_running: "투표 서버 {}/{}대 실행 중, 과반수는 {}대",
-  not_running: "실행 중이 아님",
-  observers: "투표하지 않는 옵서버",
-  zookeeper_log: "한 칸이 트랜잭션 하나이고 에포크가 함께 적혀 있습니다. 과반수가 받기 전까지는 점선입니다.",
-  kraft_log: "한 칸이 메타데이터 로그의 커밋된 레코드 하나이고 에포크가 함께 적혀 있습니다.",
-  group: "그룹 {}",
-  generation: "세대 {}",
-  stable: "안정",
-  rebalancing: "리밸런스 중",
-  empty: "멤버 없음",
-  idle: "맡은 파티션 없음",
-  still_member: "세션이 만료될 때까지 파티션을 계속 맡습니다",
-  unowned: "맡은 컨슈머 없음",
-  position: "읽은 위치 {}",
-  committed: "커밋 {}",
-  nothing_committed: "커밋 없음",
-  lag: "랙 {}",
-  skipped: "{}건 건너뜀",
-  group_cells: "채워진 레코드는 커밋된 것입니다. 빗금은 읽었지만 커밋하지 않은 것으로, 새 담당자가 다시 읽습니다.",
-  source: "소스 테이블",
-  binlog: "바이너리 로그",
-  wal: "WAL",
-  no_log: "이 서버는 바이너리 로그를 쓰지 않습니다.",
-  topic: "토픽",
-  target: "대상 테이블",
-  polls: "{}: 테이블을 조회",
-  reads_log: "{}: 로그를 읽음",
-  failed: "실패",
-  no_target: "아직 쓴 행이 없습니다.",
-  no_source: "아직 행을 읽은 소스 커넥터가 없습니다.",
-  earlier: "외 {}건",
-  tombstone: "툼스톤",
-  duplicate: "중복",
-  stale: "옛 값, {}초",
-  missing: "없음, {}초",
-  deleted: "삭제 안 됨, {}초",
-  select_row: "행을 선택하면 모든 곳에 표시됩니다. 폴링이 놓쳤거나 10초가 지난 차이는 빨간색이 됩니다.",
-};
+const korean = words_in_korean(english, entries);
 
 export const scene_words = (language: Language): SceneWords => (language === "ko" ? korean : english);
 

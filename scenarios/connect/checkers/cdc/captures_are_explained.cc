@@ -4,7 +4,7 @@
 #include "scenarios/common/checker_factory.h"
 #include "scenarios/connect/checkers/cdc/wal_checkers.h"
 #include "scenarios/connect/ledger/connector_flows.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario {
@@ -32,7 +32,7 @@ class CapturesAreExplained : public Checker {
     for (const auto& cause : flow.causes) {
       if (cause.allowed_by.empty())
         findings.violation("PG-INV-9",
-                           format("{} differs from {} in {} of {} {}s: {}", flow.to, flow.from,
+                           Phrase("{} differs from {} in {} of {} {}s: {}", flow.to, flow.from,
                                   cause.count, flow.total, flow.unit, cause.why),
                            cause.facts);
     }

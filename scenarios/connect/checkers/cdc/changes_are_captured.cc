@@ -6,7 +6,7 @@
 #include "scenarios/connect/checkers/checkers.h"
 #include "scenarios/connect/excuses.h"
 #include "scenarios/connect/views/captured_changes.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -28,7 +28,7 @@ class ChangesAreCaptured : public Checker {
     for (const auto& view : views_) {
       if (view->capture().connector != stored->connector) continue;
       if (const auto gtid = view->skipped_by(stored->source_offset))
-        findings.violation("C-INV-15", format("{} stores the offset {}, but Kafka lacks changes of "
+        findings.violation("C-INV-15", Phrase("{} stores the offset {}, but Kafka lacks changes of "
                                               "GTID {}: a restart would skip them",
                                               stored->connector, stored->source_offset, *gtid));
     }
@@ -46,19 +46,19 @@ class ChangesAreCaptured : public Checker {
         findings.breach(
             {"C-INV-15",
              excuse->entry == &excuses::deleted_schema_history ? Harm::outage : Harm::loss,
-             format("changes may never reach {}", name), scopes, 1},
+             Phrase("changes may never reach {}", name), scopes, 1},
             excuse->grant());
       if (view->lack() || view->captured() == 0) continue;
       if (const auto count = view->half_told(); count > 0 && ending.healed) {
         findings.breach({"C-INV-15", Harm::loss,
-                         format("{} stored the offset of a delete and stopped before Kafka had the "
+                         Phrase("{} stored the offset of a delete and stopped before Kafka had the "
                                 "tombstone or the record with the new key",
                                 name),
                          scopes, count},
                         {&excuses::half_a_change});
       }
       findings.promise("C-INV-15",
-                       format("{} delivered {} row changes from the binary log to Kafka", name,
+                       Phrase("{} delivered {} row changes from the binary log to Kafka", name,
                               view->captured()));
     }
   }

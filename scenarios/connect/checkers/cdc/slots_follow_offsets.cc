@@ -10,6 +10,7 @@
 #include "scenarios/connect/checkers/cdc/wal_checkers.h"
 #include "scenarios/connect/views/wal_capture.h"
 #include "scenarios/connect/views/wal_captures.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
@@ -39,7 +40,7 @@ class SlotsFollowOffsets : public Checker {
         check_lag(*captures_->find(name), source, ending.now, findings);
     }
     if (confirmations_ > 0)
-      findings.promise("PG-INV-8", format("{} LSNs confirmed, each after its offset was stored",
+      findings.promise("PG-INV-8", Phrase("{} LSNs confirmed, each after its offset was stored",
                                           confirmations_));
   }
 
@@ -99,7 +100,7 @@ class SlotsFollowOffsets : public Checker {
       }
       if (confirmed->lsn > source->stored && !captures_->find(confirmed->connector)->was_stopped())
         findings.violation("PG-INV-8",
-                           format("{} confirms {}, but its stored offset covers only {}: a restart "
+                           Phrase("{} confirms {}, but its stored offset covers only {}: a restart "
                                   "would skip the changes in between",
                                   confirmed->connector, postgres::lsn_text(confirmed->lsn),
                                   postgres::lsn_text(source->stored)));
@@ -130,7 +131,7 @@ class SlotsFollowOffsets : public Checker {
       if (ended->timed_out && is_unbroken && !was_paused_ && ended->host.starts_with("connect-"))
         findings.violation(
             "PG-INV-12",
-            format("the reader of slot {} ran into wal_sender_timeout without any fault",
+            Phrase("the reader of slot {} ran into wal_sender_timeout without any fault",
                    ended->slot));
     }
   }
@@ -154,8 +155,8 @@ class SlotsFollowOffsets : public Checker {
         continue;
       return findings.violation(
           "PG-INV-12",
-          format("{} sends heartbeats, but after {} its slot has not passed {}",
-                 capture.connector(), to_text(limit), change.text()),
+          Phrase("{} sends heartbeats, but after {} its slot has not passed {}",
+                 capture.connector(), limit, change.text()),
           {commit.fact});
     }
   }

@@ -17,7 +17,7 @@
 #include "scenarios/database/excuses.h"
 #include "scenarios/kafka/views/redeliveries.h"
 #include "sim/base/contains.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/text.h"
 #include "sim/trace/kind_filter.h"
 
@@ -76,43 +76,42 @@ class TableIsMirrored : public Checker {
     });
     if (route == flows.routes().end())
       return findings.doubt(report::DoubtKind::not_checked,
-                            format("no connectors copy {} to {}", mirror_.from, mirror_.to));
+                            Phrase("no connectors copy {} to {}", mirror_.from, mirror_.to));
     const auto compared = ledger::compare_tables(*route, flows.end());
     if (auto why = why_unknown(*route, compared); !why.empty())
       return findings.doubt(compared.flow.not_checked.empty() && compared.flow.total == 0
                                 ? report::DoubtKind::no_work
                                 : report::DoubtKind::not_checked,
                             std::move(why));
-    std::string excluded;
+    Phrase excluded;
     if (is_of_wal_) {
       for (const auto& row : compared.differences) judge_by_cause(row, findings);
     } else {
       const ledger::MirrorEvidence evidence(mirror_, *changes_, flows, *route, compared);
       for (const auto& row : compared.differences) judge_by_excuse(row, evidence, findings);
       for (const auto& name : evidence.excluded_columns())
-        excluded += (excluded.empty() ? ", excluding the columns " : ", ") + name;
+        excluded += (excluded.empty() ? Phrase(", excluding the columns ") : ", ") + name;
     }
     if (!findings.unknowns().empty()) return;
-    findings.promise("C-INV-64", format("{} keys of {} compared with {}{}", compared.flow.total,
+    findings.promise("C-INV-64", Phrase("{} keys of {} compared with {}{}", compared.flow.total,
                                         mirror_.from, mirror_.to, excluded));
   }
 
-  std::string why_unknown(const ledger::CopyRoute& route,
-                          const ledger::ComparedTables& compared) const {
+  Phrase why_unknown(const ledger::CopyRoute& route, const ledger::ComparedTables& compared) const {
     if (!compared.flow.not_checked.empty())
-      return format("{} cannot be compared with {}: {}", mirror_.from, mirror_.to,
+      return Phrase("{} cannot be compared with {}: {}", mirror_.from, mirror_.to,
                     compared.flow.not_checked);
-    if (compared.flow.total == 0) return format("{} never had any rows", mirror_.from);
+    if (compared.flow.total == 0) return Phrase("{} never had any rows", mirror_.from);
     const auto& mode = mirror_.capture.settings.snapshot_mode;
     if (!is_of_wal_ && mode != "initial" && mode != "always" && mode != "when_needed" &&
         !was_read_whole_)
-      return format("{} has snapshot.mode={}, and no signal triggered a full snapshot of {}",
+      return Phrase("{} has snapshot.mode={}, and no signal triggered a full snapshot of {}",
                     mirror_.capture.connector, mode, mirror_.from);
     const auto is_unlogged = [&](const RowDifference& row) {
       return row.outcome.allowed_by.is(causes::unlogged_updates) || was_never_logged(route.capture);
     };
     if (!is_of_wal_ && std::ranges::any_of(compared.differences, is_unlogged))
-      return format(
+      return Phrase(
           "the binary log of {} has no events for {}; a replica logs the changes it applies only "
           "with log_slave_updates",
           mirror_.capture.server, mirror_.from);
@@ -121,10 +120,10 @@ class TableIsMirrored : public Checker {
     };
     const auto& key = route.capture.key_columns();
     if (!mirror_.upserted_fields.empty() && !std::ranges::all_of(key, is_upserted))
-      return format("the rows of {} cannot be identified by {}, the key of {}", mirror_.to,
+      return Phrase("the rows of {} cannot be identified by {}, the key of {}", mirror_.to,
                     logquake::joined(key), mirror_.from);
     if (mirror_.only_updates && compared.target->rows.empty())
-      return format("{} is empty, and {} inserts no rows with insert.mode=update", mirror_.to,
+      return Phrase("{} is empty, and {} inserts no rows with insert.mode=update", mirror_.to,
                     mirror_.sink);
     return {};
   }
@@ -145,56 +144,59 @@ class TableIsMirrored : public Checker {
     if (evidence.has_arrived(row)) return;
     const auto grant = evidence.grant_for(row);
     if (!grant) return reject(row, mirror_.is_steered, findings);
-    const auto* how = row.history == nullptr ? "has rows that are not in"
-                      : row.copies.empty()   ? "is missing rows of"
-                      : row.row != nullptr   ? "has values that differ from"
-                                             : "still has rows that were deleted from";
+    const Phrase how = row.history == nullptr ? Phrase("has rows that are not in")
+                       : row.copies.empty()   ? Phrase("is missing rows of")
+                       : row.row != nullptr   ? Phrase("has values that differ from")
+                                              : Phrase("still has rows that were deleted from");
     findings.breach({"C-INV-64", main_harm_of(*grant.excuse),
-                     format("{} {} {}", mirror_.to, how, mirror_.from), scopes(), 1, facts_of(row)},
+                     Phrase("{} {} {}", mirror_.to, how, mirror_.from), scopes(), 1, facts_of(row)},
                     grant);
   }
 
   void judge_duplicates(const RowDifference& row, const ledger::MirrorEvidence& evidence,
                         Findings& findings) const {
-    const auto tell = [&](const Excuse* excuse, const char* how, std::int64_t count) {
+    const auto tell = [&](const Excuse* excuse, const Phrase& how, std::int64_t count) {
       if (count > 0)
         findings.breach(
-            {"C-INV-61", Harm::duplicates, format("rows appear in {} {}", mirror_.to, how),
+            {"C-INV-61", Harm::duplicates, Phrase("rows appear in {} {}", mirror_.to, how),
              scopes(), count, facts_of(row)},
             {excuse});
     };
     const auto versions = evidence.count_versions(row);
     tell(&excuses::row_per_update,
-         "in several versions: the table has no key, so each update is inserted as a new row",
+         Phrase(
+             "in several versions: the table has no key, so each update is inserted as a new row"),
          versions - 1);
     const auto repeats = std::ssize(row.copies) - versions;
     if (evidence.is_in_snapshot_and_log(row))
-      return tell(&excuses::snapshot_overlap,
-                  "more than once: they were committed after a snapshot recorded its position and "
-                  "before it read them, so they are in both the snapshot and the binary log",
-                  repeats);
+      return tell(
+          &excuses::snapshot_overlap,
+          Phrase("more than once: they were committed after a snapshot recorded its position and "
+                 "before it read them, so they are in both the snapshot and the binary log"),
+          repeats);
     const bool may_repeat =
         repeat_causes_->exist() && !redeliveries_->has_any("connect-" + mirror_.sink);
     tell(may_repeat ? &excuses::at_least_once : nullptr,
-         "more than once: each delivered event is inserted as a new row", repeats);
+         Phrase("more than once: each delivered event is inserted as a new row"), repeats);
   }
 
   /// `may_be_behind`: the run does not wait until the connectors have delivered everything.
   void reject(const RowDifference& row, bool may_be_behind, Findings& findings) const {
     std::vector<std::string> copies;
     for (const auto* copy : row.copies) copies.push_back(to_text(*copy));
-    auto what = row.history == nullptr
-                    ? format("{} has a row {} that {} never had", mirror_.to, row.key, mirror_.from)
-                    : format("for key {}, {} has {}, but {} has {}", row.key, mirror_.from,
-                             row.row != nullptr ? to_text(*row.row) : "no row", mirror_.to,
-                             copies.empty() ? "none" : logquake::joined(copies, " and "));
+    auto what =
+        row.history == nullptr
+            ? Phrase("{} has a row {} that {} never had", mirror_.to, row.key, mirror_.from)
+            : Phrase("for key {}, {} has {}, but {} has {}", row.key, mirror_.from,
+                     row.row != nullptr ? Phrase(to_text(*row.row)) : Phrase("no row"), mirror_.to,
+                     copies.empty() ? "none" : logquake::joined(copies, " and "));
     // A cause that no excuse confirms would mislead.
     if (row.outcome.allowed_by.empty() && !row.outcome.why.empty()) what += ": " + row.outcome.why;
     if (!may_be_behind || row.outcome.column != ledger::Column::pending)
       return findings.violation("C-INV-64", std::move(what), facts_of(row));
     if (findings.unknowns().empty())
       findings.doubt(report::DoubtKind::not_checked,
-                     format("{}; it may not have caught up: {}", what, row.outcome.why));
+                     Phrase("{}; it may not have caught up: {}", what, row.outcome.why));
   }
 
   static std::vector<sim::EventId> facts_of(const RowDifference& row) {

@@ -9,6 +9,7 @@
 #include "scenarios/connect/postgres_excuses.h"
 #include "scenarios/connect/views/wal_capture.h"
 #include "scenarios/connect/views/wal_captures.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -56,7 +57,7 @@ class WalIsCaptured : public Checker {
       if (const auto blocked = capture->why_blocked())
         findings.breach({"PG-INV-12",
                          Harm::outage,
-                         format("{} cannot stream", name),
+                         Phrase("{} cannot stream", name),
                          {},
                          1,
                          {},
@@ -66,13 +67,13 @@ class WalIsCaptured : public Checker {
         findings.breach(
             {"PG-INV-9",
              Harm::imprecision,
-             format("{} sent {} instead of {}.{}", name, capture->settings().postgres.placeholder,
+             Phrase("{} sent {} instead of {}.{}", name, capture->settings().postgres.placeholder,
                     column.first, column.second),
              scopes_of_table(source.placed, column.first),
              rows.count,
              {rows.first}},
             {&excuses::toast_placeholder,
-             "an update does not log a large value that it leaves unchanged"});
+             Phrase("an update does not log a large value that it leaves unchanged")});
       }
     }
   }
@@ -98,7 +99,7 @@ class WalIsCaptured : public Checker {
     if (read.change == nullptr) {
       if (!read.is_snapshot && !takes_signals)
         findings.violation("PG-INV-11",
-                           format("{} sends a change of key {} in {} that no transaction "
+                           Phrase("{} sends a change of key {} in {} that no transaction "
                                   "committed, with the offset {}",
                                   fact.connector, fact.key, fact.table, fact.source_offset));
       return;
@@ -106,7 +107,7 @@ class WalIsCaptured : public Checker {
     const auto& change = *read.change;
     if (read.is_also_in_snapshot && !takes_signals)
       findings.violation("PG-INV-9",
-                         format("{} streams {}, which the snapshot of its new slot already had",
+                         Phrase("{} streams {}, which the snapshot of its new slot already had",
                                 fact.connector, change.text()),
                          {change.commit->fact});
     auto& newest = sources_.at(fact.connector).newest;
@@ -114,7 +115,7 @@ class WalIsCaptured : public Checker {
     if (read.is_first && place < newest && change.state == WalChange::State::awaited &&
         !capture.was_stopped())
       findings.violation("PG-INV-10",
-                         format("{} sends {} for the first time after a later change",
+                         Phrase("{} sends {} for the first time after a later change",
                                 fact.connector, change.text()),
                          {change.commit->fact});
     newest = std::max(newest, place);
@@ -128,7 +129,7 @@ class WalIsCaptured : public Checker {
     // An offset from before a restart or failover says nothing about commits that reuse its LSNs.
     if (first->commit->end_lsn > offset.commit || !capture.is_streaming()) return;
     findings.violation("PG-INV-9",
-                       format("{} stores an offset at {}, but Kafka lacks {}", fact.connector,
+                       Phrase("{} stores an offset at {}, but Kafka lacks {}", fact.connector,
                               postgres::lsn_text(offset.commit), first->text()),
                        {first->commit->fact});
   }
@@ -140,7 +141,7 @@ class WalIsCaptured : public Checker {
       return sources_.at(fact.connector).placeholders[{fact.table, fact.column}].add(id);
     findings.violation(
         "PG-INV-9",
-        format("{} sends a placeholder for {} of key {} in {}, although the WAL has its value",
+        Phrase("{} sends a placeholder for {} of key {} in {}, although the WAL has its value",
                fact.connector, fact.column, fact.key, fact.table));
   }
 
@@ -169,17 +170,18 @@ class WalIsCaptured : public Checker {
       findings.breach(
           {is_phantom ? "PG-INV-11" : "PG-INV-9",
            harm,
-           is_phantom ? format("{} sent changes of {} that the server has since lost",
-                               connector.name, table)
-                      : format("{} never sent {} {}", connector.name,
-                               harm == Harm::loss ? "changes of" : "deletes from", table),
+           is_phantom
+               ? Phrase("{} sent changes of {} that the server has since lost", connector.name,
+                        table)
+               : Phrase("{} never sent {} {}", connector.name,
+                        harm == Harm::loss ? Phrase("changes of") : Phrase("deletes from"), table),
            scopes_of_table(connector, table),
            found.second.count,
            {found.second.first}},
           *found.first);
     }
     if (delivered > 0 && !capture.lack())
-      findings.promise("PG-INV-9", format("{} delivered {} row changes from the WAL to Kafka",
+      findings.promise("PG-INV-9", Phrase("{} delivered {} row changes from the WAL to Kafka",
                                           connector.name, delivered));
   }
 

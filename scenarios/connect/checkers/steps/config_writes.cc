@@ -13,6 +13,7 @@
 #include "scenarios/connect/checkers/steps/step_checkers.h"
 #include "scenarios/connect/views/applied_configs.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 #include "sim/trace/shared_view.h"
 
@@ -93,17 +94,17 @@ class ConfigWritesAreAllowed : public SelectiveChecker {
     const Done& done = sent.mapped().done;
     if (!done.is_leader ||
         (settings_.has_transactional_leader && fact.client == configs_->client()))
-      findings.violation("C-HRD-8",
-                         format("{} writes a config record of {} {}", event.node_name, name,
-                                done.is_leader ? "without the leader's transactional producer"
-                                               : "although it is not the leader"));
+      findings.violation(
+          "C-HRD-8", Phrase("{} writes a config record of {} {}", event.node_name, name,
+                            done.is_leader ? Phrase("without the leader's transactional producer")
+                                           : Phrase("although it is not the leader")));
     if (record->kind == Kind::task) worker.done.task_records.insert({name, record->number});
     for (int task = 0; record->kind == Kind::commit && task < record->number; ++task) {
       worker.done.task_records.erase({name, task});
       if (!done.task_records.contains({name, task}))
         findings.violation(
             "C-CFG-9",
-            format("{} commits task {}-{} before Kafka has acknowledged its configuration",
+            Phrase("{} commits task {}-{} before Kafka has acknowledged its configuration",
                    event.node_name, name, task));
     }
     if (record->kind != Kind::fencing || !configs_->of(event.node_name).is_known) return;
@@ -114,7 +115,7 @@ class ConfigWritesAreAllowed : public SelectiveChecker {
       worker.done.fenced.erase(id);
       if (!done.fenced.contains(id))
         findings.violation("C-EOS-3",
-                           format("{} writes the fencing record of {} without having fenced {}",
+                           Phrase("{} writes the fencing record of {} without having fenced {}",
                                   event.node_name, name, id));
     }
   }
@@ -140,7 +141,7 @@ class ConfigWritesAreAllowed : public SelectiveChecker {
     if (++answers_[kind] > acknowledged_[kind])
       findings.violation(
           "C-INV-35",
-          format("{} answers {} {} with {} before Kafka has acknowledged the config record",
+          Phrase("{} answers {} {} with {} before Kafka has acknowledged the config record",
                  event.node_name, fact.method, fact.path, fact.status));
   }
 
@@ -171,11 +172,11 @@ class ConfigWritesAreAllowed : public SelectiveChecker {
                                        launch.mapped().connectors[fact.connector].commit_offset))
       findings.violation(
           "C-EOS-3",
-          format("task {} starts before the fencing record of its generation is written", task));
+          Phrase("task {} starts before the fencing record of its generation is written", task));
     if (worker.read_configs < launch.mapped().initialized)
       findings.violation(
           "C-EOS-4",
-          format("task {} starts without reading the config topic after it has its producer epoch",
+          Phrase("task {} starts without reading the config topic after it has its producer epoch",
                  task),
           {launch.mapped().initialized});
   }

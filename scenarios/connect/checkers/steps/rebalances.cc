@@ -20,6 +20,7 @@
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 #include "sim/trace/shared_view.h"
 
@@ -116,12 +117,12 @@ class RebalancesFollowProtocol : public SelectiveChecker {
     if (fact.connectors != connectors || fact.tasks != tasks || fact.leader != own.answer.leader)
       findings.violation(
           "C-GRP-3",
-          format("the work or the leader of {} differs from its assignment in generation {}",
+          Phrase("the work or the leader of {} differs from its assignment in generation {}",
                  event.node_name, fact.generation));
     if (settings_.is_eager && !own.state.work.empty())
       findings.violation(
           "C-GRP-6",
-          format("{} joins an eager rebalance without having stopped its work", event.node_name));
+          Phrase("{} joins an eager rebalance without having stopped its work", event.node_name));
     if (!own.is_leader || own.answer.is_mismatch) return;
     check_round(round, findings);
     if (read.is_known) check_against_configs(round, read, findings);
@@ -132,13 +133,13 @@ class RebalancesFollowProtocol : public SelectiveChecker {
       const auto& name = member.state.worker;
       if (member.state.config_offset > member.answer.config_offset)
         findings.violation("C-GRP-4",
-                           format("the leader assigns for config offset {}, but {} has read to {}",
+                           Phrase("the leader assigns for config offset {}, but {} has read to {}",
                                   member.answer.config_offset, name, member.state.config_offset));
       for (const Member& other : round) {
         if (&other == &member) continue;
         for (const auto& job : member.result()) {
           if (other.state.work.contains(job) || other.answer.assigned.contains(job))
-            findings.violation("C-GRP-11", format("the leader lets {} run {}, which {} holds too",
+            findings.violation("C-GRP-11", Phrase("the leader lets {} run {}, which {} holds too",
                                                   name, job_name(job), other.state.worker));
         }
       }
@@ -151,19 +152,19 @@ class RebalancesFollowProtocol : public SelectiveChecker {
     const auto configured = leader.configured.find(common.config_offset);
     if (configured == leader.configured.end())
       return findings.violation(
-          "C-GRP-4", format("the leader assigns for config offset {}, but has read to {}",
+          "C-GRP-4", Phrase("the leader assigns for config offset {}, but has read to {}",
                             common.config_offset, leader.next));
     Work open = configured->second;
     for (const Member& member : round) {
       for (const auto& job : connect::without(member.answer.assigned, configured->second))
         findings.violation("C-GRP-10",
-                           format("the leader assigns {}, which is not configured", job_name(job)));
+                           Phrase("the leader assigns {}, which is not configured", job_name(job)));
       open = connect::without(connect::without(std::move(open), member.result()),
                               member.answer.revoked);
     }
     if (!open.empty() && common.delay == Duration::zero())
       findings.violation("C-GRP-12",
-                         format("the leader leaves {} unassigned without scheduling a rebalance",
+                         Phrase("the leader leaves {} unassigned without scheduling a rebalance",
                                 job_name(*open.begin())));
   }
 
@@ -176,11 +177,12 @@ class RebalancesFollowProtocol : public SelectiveChecker {
     if (!worker.answer || !read.is_known) return;
     const auto offset = worker.answer->config_offset;
     if (worker.answer->is_mismatch || read.next < offset || worker.read_at_join > offset)
-      findings.violation(
-          "C-GRP-5",
-          format("{} starts work at config offset {}, with {} for offset {}", event.node_name,
-                 read.next, worker.answer->is_mismatch ? "a failed assignment" : "an assignment",
-                 offset));
+      findings.violation("C-GRP-5",
+                         Phrase("{} starts work at config offset {}, with {} for offset {}",
+                                event.node_name, read.next,
+                                worker.answer->is_mismatch ? Phrase("a failed assignment")
+                                                           : Phrase("an assignment"),
+                                offset));
   }
 
   void check_owned(const std::vector<std::string>& names, const sim::TraceEvent& event,
@@ -189,7 +191,7 @@ class RebalancesFollowProtocol : public SelectiveChecker {
     for (const auto& name : names) {
       if (!contains(joined.tasks, name) && !contains(joined.connectors, name))
         findings.violation(
-            "C-INV-40", format("{} runs {}, which is not assigned to it", event.node_name, name));
+            "C-INV-40", Phrase("{} runs {}, which is not assigned to it", event.node_name, name));
     }
   }
 

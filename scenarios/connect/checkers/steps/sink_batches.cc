@@ -13,7 +13,7 @@
 #include "scenarios/common/checker_factory.h"
 #include "scenarios/connect/checkers/steps/step_checkers.h"
 #include "scenarios/connect/checkers/steps/task_lives.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/base/setting_values.h"
 #include "sim/node.h"
 
@@ -88,7 +88,7 @@ class SinksPutWhatTheyPoll : public SelectiveChecker {
     } else if (const auto* committed = event.as<connect::SinkOffsetsCommitted>()) {
       if (const Life& life = lives_.of(event, *committed); life.state.has_put_as_zombie)
         findings.violation("C-TSK-3",
-                           format("task {} commits offsets after it was cancelled", life.name));
+                           Phrase("task {} commits offsets after it was cancelled", life.name));
     }
   }
 
@@ -111,17 +111,17 @@ class SinksPutWhatTheyPoll : public SelectiveChecker {
 
   static void check_released(const Partition& partition, const Life& life, Findings& findings) {
     if (partition.owed_since && !life.state.has_lost_letter)
-      findings.violation("C-SNK-5", format("task {} gives up {} without trying to commit offset {}",
+      findings.violation("C-SNK-5", Phrase("task {} gives up {} without trying to commit offset {}",
                                            life.name, partition.id, partition.put));
   }
 
   void on(const kafka::client::RecordDelivered& fact, Life& life, Findings& findings) const {
     if (life.is_paused)
       findings.violation("C-TSK-5",
-                         format("task {} consumes records while it is paused", life.name));
+                         Phrase("task {} consumes records while it is paused", life.name));
     for (auto& [name, partition] : life.state.partitions) {
       if (partition.owed_since && life.state.last_put - *partition.owed_since > flush_interval_)
-        findings.violation("C-SNK-2", format("task {} polls again, but has not tried to commit {} "
+        findings.violation("C-SNK-2", Phrase("task {} polls again, but has not tried to commit {} "
                                              "for more than offset.flush.interval.ms",
                                              life.name, name));
       if (partition.id != fact.partition) continue;
@@ -147,7 +147,7 @@ class SinksPutWhatTheyPoll : public SelectiveChecker {
     if (batch != Batch{fact.first, fact.last, fact.records})
       findings.violation(
           "C-SNK-2",
-          format(
+          Phrase(
               "task {} puts {} records of {} at offsets {} to {}, but holds {} at offsets {} to {}",
               life.name, fact.records, fact.partition, fact.first, fact.last, batch.records,
               batch.first, batch.last));
@@ -166,7 +166,7 @@ class SinksPutWhatTheyPoll : public SelectiveChecker {
     if (const auto handled = std::exchange(task.handled, {});
         handled && *handled != records && max_retries(life))
       findings.violation("C-INV-65",
-                         format("task {} completes a put of {} records, but wrote or reported {}",
+                         Phrase("task {} completes a put of {} records, but wrote or reported {}",
                                 life.name, records, *handled));
     Partition& partition = task.partitions[fact.partition];
     partition.batch = {};
@@ -178,7 +178,7 @@ class SinksPutWhatTheyPoll : public SelectiveChecker {
   static void on(const connect::SinkOffsetsCommitted& fact, Life& life, Findings& findings) {
     Partition& partition = life.state.partitions[fact.partition];
     if (fact.offset != partition.put)
-      findings.violation("C-SNK-3", format("task {} commits offset {} of {}, which is not the end "
+      findings.violation("C-SNK-3", Phrase("task {} commits offset {} of {}, which is not the end "
                                            "of its last put since it was assigned the partition",
                                            life.name, fact.offset, fact.partition));
     partition.committed = fact.offset;
@@ -201,12 +201,12 @@ class SinksPutWhatTheyPoll : public SelectiveChecker {
     if (failures.size() > 2 &&
         now_ - failures[failures.size() - 3] < std::min(fact.backoff, flush_interval_))
       findings.violation(
-          "C-SNK-4", format("task {} repeats a put before retry.backoff.ms has passed", life.name));
+          "C-SNK-4", Phrase("task {} repeats a put before retry.backoff.ms has passed", life.name));
     const auto retries = ++life.state.retries;
     if (const auto most = max_retries(life);
         most && (retries > *most || fact.remaining != *most - retries))
       findings.violation(
-          "C-JSI-52", format("task {} has {} retries left after {} in a row, with max.retries={}",
+          "C-JSI-52", Phrase("task {} has {} retries left after {} in a row, with max.retries={}",
                              life.name, fact.remaining, retries, *most));
   }
 
@@ -218,7 +218,7 @@ class SinksPutWhatTheyPoll : public SelectiveChecker {
         fact.reason.find(connect::error_texts::tolerance_exceeded) == std::string::npos;
     if (const auto most = max_retries(life); most && is_sql_error && retries < *most)
       findings.violation(
-          "C-JSI-52", format("task {} fails of an SQL error after {} retries, with max.retries={}",
+          "C-JSI-52", Phrase("task {} fails of an SQL error after {} retries, with max.retries={}",
                              life.name, retries, *most));
   }
 

@@ -14,6 +14,7 @@
 #include "scenarios/connect/checkers/steps/task_lives.h"
 #include "sim/base/format.h"
 #include "sim/base/hash.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -76,8 +77,8 @@ class SourcesCommitInOrder : public SelectiveChecker {
     Life& life = lives_.of(event, fact);
     if (!life.is_running || (life.is_paused && life.zombies == 0))
       findings.violation(life.is_running ? "C-TSK-5" : "C-TSK-3",
-                         format("task {} takes records from its source while it is {}", life.name,
-                                life.is_running ? "paused" : "stopped or cancelled"));
+                         Phrase("task {} takes records from its source while it is {}", life.name,
+                                life.is_running ? "paused" : Phrase("stopped or cancelled")));
     if (fact.source_offset != "null")
       life.state.partitions[fact.source_partition].reads.push_back(
           {event.id, event.at, hash64(fact.source_offset)});
@@ -98,21 +99,21 @@ class SourcesCommitInOrder : public SelectiveChecker {
     Life& life = lives_.of(event, fact);
     // A cancelled task may still learn that its last transaction has committed.
     if (fact.source_offset == "null" || (settings_.is_exactly_once && life.zombies > 0)) return;
-    const auto violation = [&](const char* clause, std::string_view why) {
-      findings.violation(clause, format("task {} commits the offset {} of {} {}", life.name,
+    const auto violation = [&](const char* clause, const Phrase& why) {
+      findings.violation(clause, Phrase("task {} commits the offset {} of {} {}", life.name,
                                         fact.source_offset, fact.source_partition, why));
     };
-    if (!life.is_running) return violation("C-TSK-3", "after it was stopped or cancelled");
+    if (!life.is_running) return violation("C-TSK-3", Phrase("after it was stopped or cancelled"));
     if (!is_standalone_ && !take_acknowledgement(fact))
-      return violation("C-SRC-4", "before the offsets topic has acknowledged it");
+      return violation("C-SRC-4", Phrase("before the offsets topic has acknowledged it"));
     auto& [reads, committed] = life.state.partitions[fact.source_partition];
     committed = hash64(fact.source_offset);
     life.state.has_failed_commit = false;
     const auto read = std::ranges::find(reads, committed, &Read::offset);
     if (read == reads.end())
-      return violation("C-INV-22", "although no record since its last commit had it");
+      return violation("C-INV-22", Phrase("although no record since its last commit had it"));
     if (std::ranges::count(reads.begin(), read + 1, Fate::open, &Read::fate) > 0)
-      return violation("C-INV-20", "before Kafka has acknowledged all records up to it");
+      return violation("C-INV-20", Phrase("before Kafka has acknowledged all records up to it"));
     reads.erase(reads.begin(), read);
   }
 
@@ -141,7 +142,7 @@ class SourcesCommitInOrder : public SelectiveChecker {
       if (last.offset != partition.committed && last_freeze_ < last.event)
         findings.violation(
             "C-SRC-5",
-            format("task {} stops without committing the offset of its last record of {}",
+            Phrase("task {} stops without committing the offset of its last record of {}",
                    life.name, name),
             {last.event});
     }

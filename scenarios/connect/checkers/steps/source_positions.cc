@@ -17,7 +17,7 @@
 #include "scenarios/common/checker_factory.h"
 #include "scenarios/connect/checkers/steps/step_checkers.h"
 #include "scenarios/connect/checkers/steps/task_lives.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 
 namespace logquake::scenario {
 namespace {
@@ -87,7 +87,7 @@ class SourceOffsetsAreExact : public SelectiveChecker {
       if (life.state.phase == Phase::snapshot && life.zombies == 0)
         findings.violation(
             "C-DBZ-37",
-            format("{} streams, but no record's offset has marked its snapshot as complete",
+            Phrase("{} streams, but no record's offset has marked its snapshot as complete",
                    life.connector));
       life.state = {.phase = Phase::stream, .resumed = resumed_offset(life)};
     } else if (const auto* interrupted = event.as<connect::CaptureInterrupted>()) {
@@ -120,9 +120,9 @@ class SourceOffsetsAreExact : public SelectiveChecker {
   };
   using Life = ConnectTaskLives<Task>::Life;
 
-  static void report_offset(const char* clause, const connect::RecordRead& fact,
-                            std::string_view why, Findings& findings) {
-    findings.violation(clause, format("{} gives a record the offset {}, {}", fact.connector,
+  static void report_offset(const char* clause, const connect::RecordRead& fact, const Phrase& why,
+                            Findings& findings) {
+    findings.violation(clause, Phrase("{} gives a record the offset {}, {}", fact.connector,
                                       fact.source_offset, why));
   }
 
@@ -133,13 +133,14 @@ class SourceOffsetsAreExact : public SelectiveChecker {
     const bool is_in_snapshot = offset.is_in_snapshot();
     if (task.phase != Phase::stream) {
       if (task.phase == Phase::after_snapshot && !fact.table.empty())
-        report_offset("C-DBZ-37", fact, "after an offset that marked its snapshot as complete",
-                      findings);
+        report_offset("C-DBZ-37", fact,
+                      Phrase("after an offset that marked its snapshot as complete"), findings);
       if (!is_in_snapshot) task.phase = Phase::after_snapshot;
       return;
     }
     check_transaction(fact, task, findings);
-    if (is_in_snapshot) report_offset("C-DBZ-37", fact, "although its snapshot is over", findings);
+    if (is_in_snapshot)
+      report_offset("C-DBZ-37", fact, Phrase("although its snapshot is over"), findings);
     if (offset.has("incremental_snapshot_")) check_window(fact, task, findings);
     if (fact.table.empty()) return;
     if (offset.is_binlog()) {
@@ -163,7 +164,7 @@ class SourceOffsetsAreExact : public SelectiveChecker {
       if (!value.has(",op=r,")) changed->emplace(fact.table, fact.key);
     } else if (changed->contains({fact.table, fact.key})) {
       findings.violation("C-DBZ-72",
-                         format("{} sends row {} of {} from a snapshot chunk, although it has "
+                         Phrase("{} sends row {} of {} from a snapshot chunk, although it has "
                                 "streamed a change of that row since the chunk's open watermark",
                                 fact.connector, fact.key, fact.table));
     }
@@ -173,7 +174,7 @@ class SourceOffsetsAreExact : public SelectiveChecker {
     Task& task = life.state;
     if (task.unread != 0)
       findings.violation(
-          "C-JSO-22", format("task {} closes a query with {} unread rows", life.name, task.unread));
+          "C-JSO-22", Phrase("task {} closes a query with {} unread rows", life.name, task.unread));
     task = {.phase = Phase::query, .tables = std::move(task.tables), .unread = fact.rows};
     if (fact.mode == "timestamp")
       task.stamp_column = lives_.setting(life, "timestamp.column.name").value_or("");
@@ -185,7 +186,7 @@ class SourceOffsetsAreExact : public SelectiveChecker {
     Table& table = task.tables.try_emplace(fact.table, Table{fact.after}).first->second;
     if (table.was_reset ? fact.after > table.reached : fact.after != table.reached)
       findings.violation("C-INV-11",
-                         format("task {} queries {} for ids above {}, but has read up to {}",
+                         Phrase("task {} queries {} for ids above {}, but has read up to {}",
                                 life.name, fact.table, fact.after, table.reached));
     table = {fact.reached};
   }
@@ -193,12 +194,12 @@ class SourceOffsetsAreExact : public SelectiveChecker {
   static void check_row(const connect::RecordRead& fact, Task& task, Findings& findings) {
     if (--task.unread == 0 && task.last_id &&
         OffsetText{fact.source_offset}.number(R"(incrementing":)") != *task.last_id)
-      report_offset("C-INV-11", fact, format("but its row has the id {}", *task.last_id), findings);
+      report_offset("C-INV-11", fact, Phrase("but its row has the id {}", *task.last_id), findings);
     if (task.stamp_column.empty() || !fact.row) return;
     auto stamp = fact.row->value_of(task.stamp_column);
     if (stamp && stamp == task.completed_stamp && stamp != "NULL")
       findings.violation(
-          "C-JSO-55", format("{} advances its offset to {} before the last row with that timestamp",
+          "C-JSO-55", Phrase("{} advances its offset to {} before the last row with that timestamp",
                              fact.connector, task.offset));
     if (!task.offset.empty() && task.offset != fact.source_offset)
       task.completed_stamp = std::move(stamp);
@@ -212,15 +213,17 @@ class SourceOffsetsAreExact : public SelectiveChecker {
     const auto& [position, event, row] = task.place;
     const auto file = now.word(R"(file":")");
     if (file.empty() || event == 0 || row == 0)
-      return report_offset("C-DBZ-46", fact, "which does not count its row as processed", findings);
+      return report_offset("C-DBZ-46", fact, Phrase("which does not count its row as processed"),
+                           findings);
     if (file != before.word(R"(file":")")) return;
     if (task.place < earlier)
-      return report_offset("C-INV-24", fact, "which lies before " + task.offset, findings);
+      return report_offset("C-INV-24", fact, Phrase("which lies before {}", task.offset), findings);
     const auto gtids = now.word(R"(gtids":")");
     if (!gtids.empty() && (gtids == before.word(R"(gtids":")")) != (position == earlier[0]))
-      report_offset("C-DBZ-91", fact,
-                    "whose GTIDs and position did not advance together from " + task.offset,
-                    findings);
+      report_offset(
+          "C-DBZ-91", fact,
+          Phrase("whose GTIDs and position did not advance together from {}", task.offset),
+          findings);
   }
 
   /// Empty if unknown: with several sources, another task may have read the offsets topic since.
@@ -238,7 +241,7 @@ class SourceOffsetsAreExact : public SelectiveChecker {
     // The time, file, position and GTIDs, which identify the transaction.
     const auto head = resumed.substr(0, resumed.find(R"("row":)"));
     if (fact.source_offset.starts_with(head) && task.place <= OffsetText{resumed}.binlog_place())
-      report_offset("C-INV-52", fact, "which its stored offset already covers: " + resumed,
+      report_offset("C-INV-52", fact, Phrase("which its stored offset already covers: {}", resumed),
                     findings);
   }
 
@@ -250,8 +253,8 @@ class SourceOffsetsAreExact : public SelectiveChecker {
     if (source.has("op=r,")) return;
     if (!source.has("false,db=") || source.number("pos=") <= task.place[0] ||
         source.number("row=") != task.place[2] - 1)
-      report_offset("C-INV-51", fact, "but its `source` names a snapshot or another row event",
-                    findings);
+      report_offset("C-INV-51", fact,
+                    Phrase("but its `source` names a snapshot or another row event"), findings);
   }
 
   void check_wal_start(const Life& life, bool has_snapshot, Findings& findings) {
@@ -261,9 +264,10 @@ class SourceOffsetsAreExact : public SelectiveChecker {
         (mode == "" || mode == "initial"))
       findings.violation(
           "C-INV-26",
-          format("{} {}", life.connector,
-                 has_snapshot ? "repeats a snapshot that its stored offset marks as complete"
-                              : "streams without a complete snapshot"));
+          Phrase("{} {}", life.connector,
+                 has_snapshot
+                     ? Phrase("repeats a snapshot that its stored offset marks as complete")
+                     : Phrase("streams without a complete snapshot")));
   }
 
   static void check_wal_row(const connect::RecordRead& fact, const Task& task, Findings& findings) {
@@ -274,13 +278,15 @@ class SourceOffsetsAreExact : public SelectiveChecker {
     const bool is_row = type == "INSERT" || type == "UPDATE" || type == "DELETE";
     if (type != "TRUNCATE" &&
         (!is_row || transaction == 0 || now.number(R"(lsn_proc":)") != now.number(R"(lsn":)")))
-      return report_offset("PG-DBZ-8", fact, "which is not that of a processed change", findings);
+      return report_offset("PG-DBZ-8", fact, Phrase("which is not that of a processed change"),
+                           findings);
     if (task.offset.empty()) return;
     if ((transaction == before.number(R"(txId":)")) !=
         (now.number(R"(lsn_commit":)") == before.number(R"(lsn_commit":)")))
-      report_offset("PG-DBZ-8", fact,
-                    "whose txId and lsn_commit did not advance together from " + task.offset,
-                    findings);
+      report_offset(
+          "PG-DBZ-8", fact,
+          Phrase("whose txId and lsn_commit did not advance together from {}", task.offset),
+          findings);
   }
 
   static void check_transaction(const connect::RecordRead& fact, Task& task, Findings& findings) {
@@ -289,11 +295,11 @@ class SourceOffsetsAreExact : public SelectiveChecker {
       if (records)
         findings.violation(
             "C-INV-71",
-            format("{} sends BEGIN before the END of the previous transaction", fact.connector));
+            Phrase("{} sends BEGIN before the END of the previous transaction", fact.connector));
       records = 0;
     } else if (records && fact.value.starts_with("Struct{status=END,")) {
       if (const auto count = OffsetText{fact.value}.number(",event_count="); count != *records)
-        findings.violation("C-INV-71", format("{} sends END with event_count={} after {} records",
+        findings.violation("C-INV-71", Phrase("{} sends END with event_count={} after {} records",
                                               fact.connector, count, *records));
       records.reset();
     } else if (records && fact.value.rfind(",total_order=") != std::string::npos) {

@@ -11,6 +11,7 @@
 #include "scenarios/connect/checkers/steps/step_checkers.h"
 #include "scenarios/connect/views/applied_configs.h"
 #include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 #include "sim/trace/shared_view.h"
 
@@ -43,7 +44,7 @@ class WorkersFollowConfigs : public SelectiveChecker {
 
  private:
   struct Worker {
-    std::deque<std::string> changes;  // read, and not yet reported
+    std::deque<Phrase> changes;  // read, and not yet reported
     // A herder may act on a state that has passed meanwhile, so these have all since it last acted.
     std::set<std::string> wanted;
     std::map<std::string, std::set<std::string>> targets;  // by connector
@@ -53,8 +54,9 @@ class WorkersFollowConfigs : public SelectiveChecker {
     std::map<std::string, std::string> owed_status;  // by task
   };
 
-  static std::string commit_text(const std::string& connector, int tasks, bool is_inconsistent) {
-    return format("{} {}tasks of {}", tasks, is_inconsistent ? "inconsistent " : "", connector);
+  static Phrase commit_text(const std::string& connector, int tasks, bool is_inconsistent) {
+    return Phrase("{} {}tasks of {}", tasks, is_inconsistent ? Phrase("inconsistent ") : "",
+                  connector);
   }
   static std::string task_name(const auto& fact) {
     return format("{}-{}", fact.connector, fact.task);
@@ -68,8 +70,8 @@ class WorkersFollowConfigs : public SelectiveChecker {
     if (step.record.kind == Kind::commit)
       worker.changes.push_back(commit_text(name, connector.tasks, connector.is_inconsistent));
     if (step.record.kind == Kind::connector && (connector.exists || step.did_exist))
-      worker.changes.push_back((connector.exists ? "a configuration of " : "the removal of ") +
-                               name);
+      worker.changes.push_back(
+          (connector.exists ? Phrase("a configuration of ") : Phrase("the removal of ")) + name);
     if (worker.is_started) add_wanted(worker, read);
   }
 
@@ -84,19 +86,19 @@ class WorkersFollowConfigs : public SelectiveChecker {
 
   // A worker applies a poll's records without blocking, so no other event of it lies between.
   static void check_change(Worker& worker, const sim::TraceEvent& event, Findings& findings) {
-    std::string reported = "nothing";
+    Phrase reported = "nothing";
     if (const auto* configured = event.as<connect::ConnectorConfigured>()) {
-      reported = "a configuration of " + configured->connector;
+      reported = Phrase("a configuration of {}", configured->connector);
     } else if (const auto* removed = event.as<connect::ConnectorRemoved>()) {
-      reported = "the removal of " + removed->connector;
+      reported = Phrase("the removal of {}", removed->connector);
     } else if (const auto* commit = event.as<connect::TasksCommitted>()) {
       reported = commit_text(commit->connector, commit->tasks, commit->inconsistent);
     }
-    const std::string expected = worker.changes.empty() ? "nothing" : worker.changes.front();
+    const Phrase expected = worker.changes.empty() ? "nothing" : worker.changes.front();
     if (!worker.changes.empty()) worker.changes.pop_front();
     if (reported != expected)
       findings.violation("C-INV-30",
-                         format("{} applies {}, but the config records that it has read give {}",
+                         Phrase("{} applies {}, but the config records that it has read give {}",
                                 event.node_name, reported, expected));
   }
 
@@ -111,14 +113,14 @@ class WorkersFollowConfigs : public SelectiveChecker {
     if (!worker.is_started)
       findings.violation(
           "C-WRK-7",
-          format("{} takes on work before it has read its internal topics", event.node_name));
+          Phrase("{} takes on work before it has read its internal topics", event.node_name));
     if (assigned == nullptr) return;
     for (const auto* names : {&assigned->connectors, &assigned->tasks}) {
       for (const auto& name : *names) {
         if (!worker.wanted.contains(name))
           findings.violation(
               "C-INV-32",
-              format("{} runs {}, which is deleted, stopped or not committed in the config topic",
+              Phrase("{} runs {}, which is deleted, stopped or not committed in the config topic",
                      event.node_name, name));
       }
     }
@@ -135,12 +137,12 @@ class WorkersFollowConfigs : public SelectiveChecker {
       if (status == nullptr || name != task ||
           (status->status != owed && status->status != "PAUSED"))
         findings.violation("C-TSK-2",
-                           format("{} does not report task {} as {}", event.node_name, name, owed));
+                           Phrase("{} does not report task {} as {}", event.node_name, name, owed));
     }
     if (const auto* started = event.as<connect::TaskStarted>()) {
       worker.owed_status[task_name(*started)] = "RUNNING";
       if (!worker.running.insert(task_name(*started)).second)
-        findings.violation("C-TSK-4", format("{} starts task {} without having stopped it",
+        findings.violation("C-TSK-4", Phrase("{} starts task {} without having stopped it",
                                              event.node_name, task_name(*started)));
     } else if (const auto* failed = event.as<connect::TaskFailed>()) {
       worker.owed_status[task_name(*failed)] = "FAILED";
@@ -158,7 +160,7 @@ class WorkersFollowConfigs : public SelectiveChecker {
       if ((status->status == "RUNNING" && is_only("PAUSED")) ||
           (status->status == "PAUSED" && is_only("STARTED")))
         findings.violation("C-TSK-1",
-                           format("task {} is {} on {}, but its target state is {}", task,
+                           Phrase("task {} is {} on {}, but its target state is {}", task,
                                   status->status, event.node_name, *targets.begin()));
     }
   }

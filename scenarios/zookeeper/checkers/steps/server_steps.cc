@@ -6,7 +6,7 @@
 #include "harness/scenario/run_facts.h"
 #include "models/zookeeper/ensemble_facts.h"
 #include "models/zookeeper/facts.h"
-#include "sim/base/format.h"
+#include "sim/base/phrase.h"
 #include "sim/node.h"
 #include "sim/trace/kernel_facts.h"
 
@@ -69,7 +69,7 @@ void ServerSteps::at_end(const Ending& ending, Findings& findings) {
   if (!wrong || ending.pending.size() > ending.excused.size()) return;
   const auto time = std::chrono::round<std::chrono::milliseconds>(wrong_at_.time_since_epoch());
   findings.violation(wrong->clause,
-                     format("at about {}, {} {}", to_text(time), culprit_->name, wrong->message),
+                     Phrase("at about {}, {} {}", time, culprit_->name, wrong->message),
                      {*evidence_});
 }
 
