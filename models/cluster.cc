@@ -14,6 +14,7 @@
 #include "models/connect/worker/worker_config.h"
 #include "models/database/server/my_cnf.h"
 #include "models/database/server/server.h"
+#include "models/database/values/engine_kind.h"
 #include "models/protocol/controller_ids.h"
 #include "models/protocol/uuid_text.h"
 #include "models/zookeeper/server/zookeeper_server.h"
@@ -218,9 +219,9 @@ sim::Address Cluster::connect_address() const {
 Result<sim::Address> Cluster::resolve_database(std::string_view host_and_port) const {
   const auto [host, port] = split(host_and_port);
   std::string known;
-  std::set<bool> engines;
+  std::set<std::string_view> engines;
   for (const auto& server : settings_.databases) {
-    const bool is_first = engines.insert(server.is_postgres).second;
+    const bool is_first = engines.insert(server.engine->name).second;
     const bool is_meant = host == server.node || (is_first && is_local(host));
     const auto& aliases = server.aliases;
     if ((is_meant && port == format("{}", server.port)) ||
@@ -339,7 +340,7 @@ void Cluster::place_with(sim::Simulation& simulation, PostgresProgram postgres) 
     if (const auto* real = simulation.find_node(each.node);
         real != nullptr && real->group() == "database")
       continue;
-    if (each.is_postgres) {
+    if (each.engine == &database::postgres_engine) {
       LOGQUAKE_CHECK(postgres != nullptr, "a PostgreSQL server has a program");
       simulation.add_node(each.node, postgres(settings_, each), {.group = "database"});
       continue;

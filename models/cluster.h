@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "models/broker/release.h"
+#include "models/database/values/engine_kind.h"
 #include "sim/base/result.h"
 #include "sim/network/connection.h"
 #include "sim/simulation.h"
@@ -57,12 +58,14 @@ struct ClusterDatabaseServer {
   std::string primary{};        // of a replica: the server that it follows from its first start
   Duration delay{};             // MASTER_DELAY, or recovery_min_apply_delay
 
-  bool is_postgres = false;  // else MariaDB, to which the rest does not apply
+  const database::EngineKind* engine = &database::mariadb_engine;
+  // The remaining fields apply only to PostgreSQL.
   std::string postgresql_conf{};
   std::int64_t disk_size = 0;  // bytes for the WAL; zero: no limit
   int postgres_version = 17;
   bool has_decoderbufs = false;
 };
+inline bool has_wal(const ClusterDatabaseServer& server) { return server.engine->has_wal; }
 /// What that server starts with. Its my.cnf is taken as far as it is fit.
 database::ServerSettings server_settings_of(const ClusterDatabaseServer& server);
 

@@ -204,7 +204,7 @@ constexpr auto layers = std::to_array<Layer>({
     {"models/queue/server", "models/queue models/queue/rules sim sim/base"},
     {"models/queue/client", "models/queue models/queue/rules sim sim/base"},
     {"models/queue", "sim sim/base"},
-    {"models/scheduling", "models/database/client sim sim/base"},
+    {"models/scheduling", "models/database/client models/database/values sim sim/base"},
     {"models/services",
      "models/scheduling models/client models/connect/data models/database/client sim sim/base"},
     {"models", "CORE_MODELS sim sim/base"},

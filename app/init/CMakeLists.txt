@@ -18,6 +18,7 @@ add_library(logquake_init
   database.cc
   development.cc
   draft.cc
+  engine_hints.cc
   environments.cc
   given_command.cc
   image.cc

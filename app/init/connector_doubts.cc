@@ -143,7 +143,7 @@ void add_debezium_version(const Project& project, const std::vector<FoundConnect
     draft.found(format("Debezium {}: {}", version, places.begin()->second));
   } else {
     const auto affected = std::ranges::find_if(connectors, [](const FoundConnector& each) {
-      return connect::is_postgres_cdc(each.parsed.config) ||
+      return connect::reads_wal(each.parsed.config) ||
              !connect::unwrap_prefixes(each.parsed.config).empty();
     });
     if (affected == connectors.end() || std::ranges::any_of(connectors, is_for_debezium_one))
@@ -191,8 +191,7 @@ void note_untested_risks(const FoundConnector& connector, Draft& draft) {
            "all records are valid");
   }
   // PG-DBZ-17
-  if (connect::is_postgres_cdc(parsed.config) &&
-      value("lsn.flush.mode") != "connector_and_driver") {
+  if (connect::reads_wal(parsed.config) && value("lsn.flush.mode") != "connector_and_driver") {
     const bool misses_writes =
         has_match(value("publication.autocreate.mode"), "filtered|disabled|no_tables");
     const auto* name = lacks("heartbeat.interval.ms")                     ? "heartbeat.interval.ms"

@@ -7,6 +7,7 @@
 
 #include "app/init/connector_doubts.h"
 #include "app/init/connector_environments.h"
+#include "app/init/engine_hints.h"
 #include "harness/document/patterns.h"
 #include "importers/deployment/postgres_image.h"
 #include "importers/variables.h"
@@ -15,6 +16,7 @@
 #include "models/connect/generic_sink/generic_sink.h"
 #include "models/connect/jdbc/jdbc_url.h"
 #include "models/connect/plugins/unmodelled.h"
+#include "models/database/values/engine_kind.h"
 #include "models/database/values/schema.h"
 #include "models/postgres/values/text_format.h"
 #include "sim/base/ascii.h"
@@ -86,9 +88,11 @@ void fill_placeholders(const Project& project, const std::string& database, std:
   // With the default name, two connectors would be blamed for sharing it.
   const auto own_name = format("debezium_{}", number);
   const bool is_sink = has_match(settings.value("connector.class"), "Sink");
-  const bool is_postgres = has_match(settings.value("connector.class"), "Postgres");
+  const auto& engine = has_match(settings.value("connector.class"), "Postgres")
+                           ? database::postgres_engine
+                           : database::mariadb_engine;
   const std::pair<std::string_view, std::string_view> stand_ins[] = {
-      {"hostname$", is_postgres ? "postgres" : "mysql"},
+      {"hostname$", engine.system_database},
       {R"(^(slot|publication)\.name$)", own_name},
       {"dbname$", database},
       {R"(topic\.replacement$)", "events"},
@@ -134,7 +138,7 @@ std::string slot_of(const PlacedConnector& source) {
 std::vector<std::string> identities_of(const PlacedConnector& connector) {
   std::vector<std::string> identities;
   if (connector.name != "unnamed") identities.push_back("name " + connector.name);
-  if (connector.is_log_based() && uses_postgres(connector)) {
+  if (connector.is_log_based() && connector.engine().has_wal) {
     // Connectors of different tables that share a slot are a finding (N-PG9).
     const auto tables = format(
         "{} {}{}{}", connector.value("database.dbname"), connector.value("schema.include.list"),
@@ -167,7 +171,7 @@ std::map<const ProjectFile*, const ProjectFile*> alternative_scripts(
         !has_match(each.file->name, R"((\.(sh|http)|Makefile)$)"))
       continue;
     auto identities = identities_of(each.parsed);
-    if (connect::is_postgres_cdc(each.parsed.config)) identities.push_back(slot_of(each.parsed));
+    if (connect::reads_wal(each.parsed.config)) identities.push_back(slot_of(each.parsed));
     for (const auto& identity : identities) {
       if (owners.contains(identity) && owners.at(identity) != each.file)
         unused.emplace(each.file, owners.at(identity));
@@ -189,7 +193,7 @@ std::string example_of(std::string pattern) {
 /// `owner` is a MySQL database or a PostgreSQL schema.
 TableName table_at(const PlacedConnector& source, const std::string& owner,
                    const std::string& table) {
-  if (!uses_postgres(source)) return {owner, table};
+  if (!source.engine().has_schemas) return {owner, table};
   return {source.login()->database,
           owner.empty() ? table : connect::CdcSettings::table_in(owner, table)};
 }
@@ -217,7 +221,7 @@ std::vector<TableName> tables_of_mentioned_topics(const PlacedConnector& source,
 
 bool feeds_a_sink(const PlacedConnector& source, const std::vector<FoundConnector>& all,
                   const Project& project) {
-  if (!source.is_source() || !source.login() || !uses_postgres(source)) return false;
+  if (!source.is_source() || !source.login() || !source.engine().has_schemas) return false;
   return std::ranges::any_of(tables_named_by(source, project), [&](const TableName& name) {
     const auto topic = source.topic_of(name.table);
     return topic &&
@@ -226,11 +230,6 @@ bool feeds_a_sink(const PlacedConnector& source, const std::vector<FoundConnecto
 }
 
 }  // namespace
-
-bool uses_postgres(const PlacedConnector& connector) {
-  return connect::is_postgres_cdc(connector.config) ||
-         connect::is_postgres_url(connector.value("connection.url"));
-}
 
 std::string FoundConnector::place_of(std::string_view name) const {
   const auto* setting = written.find(written.find(name) == nullptr ? "connector.class" : name);
@@ -322,8 +321,7 @@ std::vector<FoundConnector> find_connectors(const Project& project, Draft& draft
       draft.skipped(format("{}: init imports at most {} connectors", connector.label, most));
     } else {
       taken.insert(identities.begin(), identities.end());
-      if (connect::is_postgres_cdc(connector.parsed.config))
-        taken.insert(slot_of(connector.parsed));
+      if (connect::reads_wal(connector.parsed.config)) taken.insert(slot_of(connector.parsed));
       chosen.push_back(std::move(connector));
     }
   }
@@ -335,10 +333,10 @@ std::vector<TableName> tables_named_by(const PlacedConnector& source, const Proj
     return list_value(source.value(
         what + (source.value(what + ".include.list").empty() ? ".whitelist" : ".include.list")));
   };
-  const bool is_postgres = uses_postgres(source);
-  const auto home = is_postgres ? source.value("schema.pattern") : source.database();
+  const bool has_schemas = source.engine().has_schemas;
+  const auto home = has_schemas ? source.value("schema.pattern") : source.database();
   std::vector<TableName> databases;  // or schemas
-  for (const auto& pattern : listed(is_postgres ? "schema" : "database"))
+  for (const auto& pattern : listed(has_schemas ? "schema" : "database"))
     databases.push_back({example_of(pattern), {}});
   if (databases.empty()) databases.push_back({source.is_log_based() ? "" : home, {}});
   std::vector<TableName> tables;
@@ -360,7 +358,7 @@ std::vector<TableName> tables_named_by(const PlacedConnector& source, const Proj
   }
   for (const auto& from : config::all_matches(
            source.value("query"), R"re((?i)(?:FROM|JOIN)\s+(?:"?(\S+?)"?\.)?[`"]?(\w+))re"))
-    tables.push_back({is_postgres ? from.groups[1] : home, from.groups[2]});
+    tables.push_back({has_schemas ? from.groups[1] : home, from.groups[2]});
   if (tables.empty()) tables = databases;
   const bool are_named = std::ranges::count(tables, "", &TableName::table) == 0;
   for (auto& each : tables) each = table_at(source, each.database, each.table);
@@ -395,7 +393,9 @@ OutboxRoute outbox_route_of(const PlacedConnector& source, const std::vector<std
   return has_match(route.topic, R"(^[\w.-]+$)") ? route : OutboxRoute{};
 }
 
-std::string guessed_columns(const std::vector<FoundConnector>& connectors, bool is_postgres) {
+std::string guessed_columns(const std::vector<FoundConnector>& connectors,
+                            const database::EngineKind& engine) {
+  const auto& hints = hints_of(engine);
   std::string key = "id";
   config::Settings columns{{{"name", "VARCHAR(100)"}}};
   for (const auto& connector : connectors) {
@@ -410,9 +410,7 @@ std::string guessed_columns(const std::vector<FoundConnector>& connectors, bool 
         if (has_match(name, R"(^(incrementing\.column\.name|pk\.fields|primary\.key\.fields)$)")) {
           key = column;
         } else if (has_match(name, R"(^timestamp\.column\.name$|event\.timestamp$)")) {
-          columns.set({column, is_postgres ? "timestamp(3) NOT NULL DEFAULT now()"
-                                           : "DATETIME(3) NOT NULL DEFAULT CURRENT_TIMESTAMP(3) ON "
-                                             "UPDATE CURRENT_TIMESTAMP(3)"});
+          columns.set({column, std::string(hints.timestamp_type)});
         } else if (has_match(name,
                              R"(\.table\.field|\.route\.by\.field$|^transforms\.[^.]+\.fields$)")) {
           columns.set_default({column, "VARCHAR(255)"});
@@ -420,8 +418,8 @@ std::string guessed_columns(const std::vector<FoundConnector>& connectors, bool 
       }
     }
   }
-  const auto quote = is_postgres ? postgres::quote_identifier : database::quoted_name;
-  auto text = quote(key) + (is_postgres ? " bigserial" : " BIGINT AUTO_INCREMENT") + " PRIMARY KEY";
+  const auto quote = hints.quoted;
+  auto text = format("{} {} PRIMARY KEY", quote(key), hints.key_type);
   for (const auto& column : columns.all) {
     if (lower_case(column.name) != lower_case(key))
       text += format(", {} {}", quote(column.name), column.value);

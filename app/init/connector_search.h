@@ -6,6 +6,7 @@
 
 #include "app/init/project.h"
 #include "app/init/row_changes.h"
+#include "models/database/values/engine_kind.h"
 #include "scenarios/connect/plan/placed_connector.h"
 
 namespace logquake::scenario::init {
@@ -23,8 +24,6 @@ struct FoundConnector {
   void skip(const std::string& why, Draft& draft) const;
 };
 
-bool uses_postgres(const PlacedConnector& connector);
-
 /// Sources first. Of the copies and variants of one connector, only the first.
 std::vector<FoundConnector> find_connectors(const Project& project, Draft& draft);
 
@@ -41,6 +40,7 @@ std::vector<TableName> tables_named_by(const PlacedConnector& source, const Proj
 OutboxRoute outbox_route_of(const PlacedConnector& source, const std::vector<std::string>& topics);
 
 /// Column definitions for a table of which only the connectors' settings are known.
-std::string guessed_columns(const std::vector<FoundConnector>& connectors, bool is_postgres);
+std::string guessed_columns(const std::vector<FoundConnector>& connectors,
+                            const database::EngineKind& engine);
 
 }  // namespace logquake::scenario::init

@@ -100,15 +100,14 @@ class PipelineDraft {
     site.is_proven = site.service != nullptr &&
                      (contains(site.service->hosts, host) ||
                       has_match(host, R"(^(localhost|127\.0\.0\.1|host\.docker\.internal)$)"));
-    const bool is_postgres = uses_postgres(connector.parsed);
+    const auto& engine = connector.parsed.engine();
     auto& server = servers_[site.host];
     if (server == nullptr) {
       order_.push_back(site.host);
-      server = is_postgres ? draft_postgres(project_, draft_, site, database)
-                           : draft_mysql(project_, draft_, site, database, runs_scripts);
+      server = draft_server(engine, project_, draft_, site, database, runs_scripts);
     }
     server->create_database(database);
-    if (!is_postgres) {
+    if (!engine.has_schemas) {
       for (const auto& name : server->databases()) hosts_.try_emplace(name, site.host);
     }
     return *server;
@@ -140,7 +139,7 @@ class PipelineDraft {
   void prepare_source(const FoundConnector& connector) {
     const auto& source = connector.parsed;
     const auto capture = connect::CdcSettings::of(source.config);
-    const bool is_postgres = uses_postgres(source);
+    const auto& engine = source.engine();
     for (auto named : tables_named_by(source, project_)) {
       if (named.database.empty()) named.database = default_database(connector);
       auto& server = server_for(connector, named.database);
@@ -148,9 +147,9 @@ class PipelineDraft {
       if (source.value("table.exclude.list") == ".*") continue;  // it reads only logical messages
       if (!server.find_table(named.database, named.table, false))
         server.invent_table(named.database, is_any ? table_for_sinks(source, named) : named.table,
-                            guessed_columns(connectors_, is_postgres));
+                            guessed_columns(connectors_, engine));
       auto tables = server.tables_of(named.database);
-      const bool is_filtered = is_postgres && source.value("query").empty();
+      const bool is_filtered = engine.has_schemas && source.value("query").empty();
       if (is_filtered)
         tables = source.description().selected_tables(source.config, named.database, tables);
       for (const auto& table : tables) {
@@ -168,7 +167,7 @@ class PipelineDraft {
                                : source.topic_of(source.value("query").empty() ? table : "");
         captured_.push_back(
             {{named.database, table}, topic.value_or(""), &connector, host_of(connector)});
-        if (!topic && is_postgres) route_outbox(captured_.back());
+        if (!topic && engine.has_wal) route_outbox(captured_.back());
       }
     }
     if (source.is_log_based() && capture)
@@ -191,10 +190,11 @@ class PipelineDraft {
     const auto login = *connector.parsed.login();
     if (login.database.empty() || !is_fed(connector.parsed)) return;
     const bool clashes =
-        !uses_postgres(connector.parsed) &&
+        !connector.parsed.engine().has_schemas &&
         ((hosts_.contains(login.database) && hosts_[login.database] != host_of(connector)) ||
          std::ranges::any_of(captured_, [&](const CapturedTable& each) {
-           return each.name.database == login.database && !uses_postgres(each.source->parsed) &&
+           return each.name.database == login.database &&
+                  !each.source->parsed.engine().has_schemas &&
                   (each.source->parsed.login()->host_and_port != login.host_and_port ||
                    (connector.parsed.reads(each.topic) &&
                     connector.parsed.table_of(each.topic) ==
@@ -256,8 +256,8 @@ class PipelineDraft {
   void address_server(FoundConnector& connector) {
     const auto login = *connector.parsed.login();
     const auto host = host_of(connector);
-    const bool is_postgres = uses_postgres(connector.parsed);
-    const auto port = is_postgres ? 5432 : 3306;
+    const auto& engine = connector.parsed.engine();
+    const auto port = engine.port;
     const auto hosts = hosts_with(login.database);
     if (login.host_and_port == format("{}:{}", host, port) ||
         (!hosts.empty() && hosts.front() == host))
@@ -267,10 +267,9 @@ class PipelineDraft {
       connector.override_with("database.hostname=" + host, why, draft_);
       connector.table.parts.push_back(format("database.port={}", port));
     } else if (!hosts.empty()) {
-      connector.override_with(
-          format("connection.url=jdbc:{}://{}:{}/{}{}", is_postgres ? "postgresql" : "mysql", host,
-                 port, login.database, url_parameters_of(connector.parsed)),
-          why, draft_);
+      connector.override_with(format("connection.url=jdbc:{}://{}:{}/{}{}", engine.url_scheme, host,
+                                     port, login.database, url_parameters_of(connector.parsed)),
+                              why, draft_);
     }
   }
 
@@ -315,7 +314,7 @@ class PipelineDraft {
     for (const auto& each : captured_) {
       const auto& source = each.source->parsed;
       if (!source.value("topic.creation.default.partitions").empty()) continue;
-      for (const auto& topic : {each.topic, source.is_log_based() && !uses_postgres(source)
+      for (const auto& topic : {each.topic, source.is_log_based() && !source.engine().has_wal
                                                 ? connect::CdcSettings::of(source.config)->prefix
                                                 : ""}) {
         if (!topic.empty() && std::ranges::count(draft_.topics(), topic) == 0)

@@ -8,6 +8,7 @@
 #include "models/cluster.h"
 #include "models/database/execution/script.h"
 #include "models/database/server/server.h"
+#include "models/database/values/engine_kind.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/suggestion.h"
@@ -251,6 +252,15 @@ std::unique_ptr<DraftedServer> draft_mysql(const Project& project, Draft& draft,
   return std::make_unique<DraftedMySql>(
       project, draft, site, database,
       site.deployment == nullptr ? "" : site.deployment->parts.front(), runs_scripts);
+}
+
+std::unique_ptr<DraftedServer> draft_server(const database::EngineKind& engine,
+                                            const Project& project, Draft& draft,
+                                            const ServerSite& site, const std::string& database,
+                                            bool runs_scripts) {
+  return &engine == &database::postgres_engine
+             ? draft_postgres(project, draft, site, database)
+             : draft_mysql(project, draft, site, database, runs_scripts);
 }
 
 }  // namespace logquake::scenario::init

@@ -7,6 +7,7 @@
 
 #include "app/init/project.h"
 #include "app/init/row_changes.h"
+#include "models/database/values/engine_kind.h"
 
 namespace logquake::connect {
 struct CdcSettings;
@@ -69,5 +70,10 @@ std::unique_ptr<DraftedServer> draft_mysql(const Project& project, Draft& draft,
                                            bool runs_scripts);
 std::unique_ptr<DraftedServer> draft_postgres(const Project& project, Draft& draft,
                                               const ServerSite& site, const std::string& database);
+/// Calls one of the two above.
+std::unique_ptr<DraftedServer> draft_server(const database::EngineKind& engine,
+                                            const Project& project, Draft& draft,
+                                            const ServerSite& site, const std::string& database,
+                                            bool runs_scripts);
 
 }  // namespace logquake::scenario::init

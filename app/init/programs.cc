@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "app/init/database.h"
+#include "app/init/engine_hints.h"
 #include "app/init/program_flows.h"
 #include "app/init/program_search.h"
 #include "app/init/server_sites.h"
@@ -140,8 +141,7 @@ class ProgramsDraft {
     for (const auto& [deployment, service] : services_) {
       const auto role = role_of(*service);
       if (role != Role::mysql && role != Role::postgres) continue;
-      const auto own =
-          std::ranges::find(unserved, role == Role::postgres, &ProgramDatabase::is_postgres);
+      const auto own = std::ranges::find(unserved, &engine_of(role), &ProgramDatabase::engine);
       const auto wanted = own == unserved.end() ? std::nullopt : std::optional(*own);
       const bool is_named =
           wanted && (contains(service->hosts, wanted->host) ||
@@ -158,20 +158,20 @@ class ProgramsDraft {
 
   void add_service_database(const ServerSite& site, const std::optional<ProgramDatabase>& wanted) {
     const auto& service = *site.service;
-    const bool is_postgres = role_of(service) == Role::postgres;
+    const auto& engine = engine_of(role_of(service));
+    const auto image = role_of(service) == Role::postgres
+                           ? std::optional(config::PostgresImage(service))
+                           : std::nullopt;
     if (!has_server(site.host)) {
-      auto name =
-          is_postgres ? config::PostgresImage(service).database : default_database_of(service);
+      auto name = image ? image->database : default_database_of(service);
       if (name.empty()) name = wanted ? wanted->name : "app";
-      const auto server = is_postgres ? draft_postgres(project_, draft_, site, name)
-                                      : draft_mysql(project_, draft_, site, name, true);
+      const auto server = draft_server(engine, project_, draft_, site, name, true);
       if (wanted) server->create_database(wanted->name);
       server->finish();
       if (has_server(site.host)) draft_.retract({ServiceGap::Kind::unused_database, site.host});
     }
     // The service's other users come with its `sql`.
-    ProgramLogin owner{"service " + site.host,
-                       is_postgres ? config::PostgresImage(service).user : "root"};
+    ProgramLogin owner{"service " + site.host, image ? image->user : "root"};
     for (const auto& each : service.environment.all) {
       if (has_match(each.name, "^(POSTGRES(QL)?|(MYSQL|MARIADB)_ROOT)_PASSWORD$") &&
           each.unresolved.empty())
@@ -186,16 +186,15 @@ class ProgramsDraft {
     auto host = captured(draft_.result().toml,
                          format(R"re(\nname = "{}"\nserver = "([\w.-]+)")re", database.name));
     if (host.empty()) {
-      const std::string engine = database.is_postgres ? "postgres" : "mysql";
+      const std::string engine(database.engine->system_database);
       auto& known = named_servers_[format("{} {}:{}", engine, database.host, database.port)];
       for (int number = 1; known.empty(); ++number) {
         const auto name = number == 1 ? engine : format("{}-{}", engine, number);
         if (!has_server(name)) known = name;
       }
       host = known;
-      const auto server = database.is_postgres
-                              ? draft_postgres(project_, draft_, {host}, database.name)
-                              : draft_mysql(project_, draft_, {host}, database.name, false);
+      const auto server =
+          draft_server(*database.engine, project_, draft_, {host}, database.name, false);
       if (!creates_tables(program) && !server->find_table(database.name, "", false))
         draft_.skipped(
             format("the tables of database {}: no file has a usable CREATE TABLE", database.name));

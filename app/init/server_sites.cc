@@ -1,11 +1,14 @@
 #include "app/init/server_sites.h"
 
 #include <algorithm>
+#include <array>
 #include <functional>
 
 #include "app/init/connector_search.h"
+#include "app/init/engine_hints.h"
 #include "harness/document/patterns.h"
 #include "importers/deployment/postgres_image.h"
+#include "models/database/values/engine_kind.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 
@@ -13,13 +16,13 @@ namespace logquake::scenario::init {
 
 ServerSites::ServerSites(const Project& project) {
   for (const auto role : {config::Role::mysql, config::Role::postgres}) {
-    const bool is_postgres = role == config::Role::postgres;
+    const auto& engine = engine_of(role);
     const auto* main = project.running(role);
     for (const auto& deployment : project.deployments) {
-      if (!is_postgres && &deployment != main) continue;
+      if (!engine.has_schemas && &deployment != main) continue;
       for (auto& service : with_role(deployment.file.services, role)) {
         if (config::PostgresImage(service).primary.empty())
-          services_.push_back({&deployment, std::move(service), is_postgres, &deployment == main});
+          services_.push_back({&deployment, std::move(service), &engine, &deployment == main});
       }
     }
   }
@@ -38,31 +41,31 @@ const ServerSites::Service* ServerSites::service_of(const PlacedConnector& conne
   const auto login = *connector.login();
   const auto& address = login.host_and_port;
   const auto host = address.substr(0, address.rfind(':'));
-  const bool is_postgres = uses_postgres(connector);
+  const auto& engine = connector.engine();
   // A PostgreSQL sink with an unknown host writes to a server that is not in the project.
-  const bool may_guess = !is_postgres || connector.is_source();
+  const bool may_guess = !engine.has_schemas || connector.is_source();
   const bool is_local = config::has_match(host, R"(^(localhost|host\.docker\.internal|[\d.]+)$)");
   const std::function<bool(const config::ComposeService&)> tests[] = {
       [&](const auto& service) { return contains(service.hosts, host); },
       [&](const auto& service) {
-        return (!is_postgres || is_local) &&
+        return (!engine.has_schemas || is_local) &&
                std::ranges::any_of(service.ports, [&](const auto& port) {
                  return address.ends_with(":" + config::captured(port, R"((\d+):\d+$)"));
                });
       },
       [&](const auto& service) {
-        return is_postgres && may_guess &&
+        return engine.has_schemas && may_guess &&
                config::PostgresImage(service).database == login.database;
       },
       [&](const auto& service) {
         // Two hosts on one server would share its replication slots.
-        return may_guess && (!is_postgres || std::ranges::none_of(sites_, [&](const auto& each) {
+        return may_guess && (!engine.has_wal || std::ranges::none_of(sites_, [&](const auto& each) {
                  return each.second.service == &service;
                }));
       }};
   for (const auto& matches : tests) {
     for (const auto& service : services_) {
-      if (service.is_postgres == is_postgres && matches(service.definition)) return &service;
+      if (service.engine == &engine && matches(service.definition)) return &service;
     }
   }
   return nullptr;
@@ -70,7 +73,7 @@ const ServerSites::Service* ServerSites::service_of(const PlacedConnector& conne
 
 std::string ServerSites::new_host(const PlacedConnector& connector) const {
   // On the source's server, a source without an include list would capture the sink's writes.
-  if (!uses_postgres(connector)) return connector.is_source() ? "mysql" : "mysql-target";
+  if (!connector.engine().has_schemas) return connector.is_source() ? "mysql" : "mysql-target";
   auto host = config::captured(connector.login()->host_and_port, R"(^(?!localhost)([a-z][\w-]*):)");
   if (host.empty()) host = connector.is_source() ? "postgres" : "postgres-target";
   const bool is_taken =
@@ -79,7 +82,7 @@ std::string ServerSites::new_host(const PlacedConnector& connector) const {
 }
 
 const ServerSite& ServerSites::of(const PlacedConnector& connector) {
-  const auto key = format("{} {}", uses_postgres(connector), connector.login()->host_and_port);
+  const auto key = format("{} {}", connector.engine().name, connector.login()->host_and_port);
   if (const auto known = sites_.find(key); known != sites_.end()) return known->second;
   const auto* service = service_of(connector);
   auto site = service == nullptr
@@ -129,24 +132,24 @@ class ProgramSettings {
   }
 
   std::vector<ProgramDatabase> databases() const {
-    const auto has_driver = [this](bool is_postgres) {
+    const auto has_driver = [this](const database::EngineKind* engine) {
       return std::ranges::any_of(code_and_manifests_, [&](const auto* file) {
-        return config::has_match(file->text.text, drivers(is_postgres));
+        return config::has_match(file->text.text, hints_of(*engine).drivers);
       });
     };
     std::vector<ProgramDatabase> all;
-    for (const bool is_postgres : {false, true}) {
-      if (!has_driver(is_postgres)) continue;
-      const bool is_only_engine = !has_driver(!is_postgres);
+    constexpr std::array engines{&database::mariadb_engine, &database::postgres_engine};
+    const bool is_only_engine = std::ranges::count_if(engines, has_driver) == 1;
+    for (const auto* engine : engines) {
+      if (!has_driver(engine)) continue;
       for (const auto& text : texts_) {
-        auto found = from_url(text, is_postgres);
-        if (!found && (is_only_engine || config::has_match(text.text, drivers(is_postgres))))
-          found = from_keys(text, is_postgres);
+        auto found = from_url(text, engine);
+        if (!found && (is_only_engine || config::has_match(text.text, hints_of(*engine).drivers)))
+          found = from_keys(text, engine);
         if (!found) continue;
         if (config::has_match(found->host, R"(^(127\.0\.0\.1|0\.0\.0\.0|)$)"))
           found->host = "localhost";
-        if (!config::has_match(found->port, R"(^\d+$)"))
-          found->port = is_postgres ? "5432" : "3306";
+        if (!config::has_match(found->port, R"(^\d+$)")) found->port = std::to_string(engine->port);
         all.push_back(std::move(*found));
         break;
       }
@@ -176,12 +179,6 @@ class ProgramSettings {
 
   static constexpr std::string_view database_prefix =
       R"((?![\w.]*(?:mongo|redis|influx))(?:[\w.]*[._])?(?:db|database|datasource|postgres(?:ql)?|pg|mysql|mariadb)[._]?)";
-
-  static std::string_view drivers(bool is_postgres) {
-    return is_postgres
-               ? R"(psycopg|asyncpg|pg8000|["']pg(-promise)?["']|org\.postgresql|jackc/pgx|lib/pq|driver/postgres)"
-               : R"((?i)["']mysql2?["'/]|(py|aio)mysql|mysql(client|db|.connector)|asyncmy|org\.mariadb|driver/mysql)";
-  }
 
   /// Spring's ${NAME:default} and the shell's ${NAME:-default}.
   std::string with_variables(std::string text) const {
@@ -248,35 +245,35 @@ class ProgramSettings {
     return text;
   }
 
-  std::optional<ProgramDatabase> from_url(const Text& text, bool is_postgres) const {
-    // The second form for MySQL is that of Go's driver.
+  std::optional<ProgramDatabase> from_url(const Text& text,
+                                          const database::EngineKind* engine) const {
     const auto urls = config::all_matches(
         text.text,
         format(
             R"re((?m)^\s*(?:#|//).*(*SKIP)(*F)|(?:{})(?:([\w.%-]+)(:[^@\s]*)?@)?(?:tcp\()?([\w.-]+)(?::(\d+))?\)?/([\w-]+))re",
-            is_postgres ? R"(postgres(?:ql)?(?:\+\w+)?://)"
-                        : R"re((?:mysql|mariadb)(?:\+\w+)?://|["=](?=[^"\s]*@tcp\())re"));
+            hints_of(*engine).url_start));
     if (urls.empty()) return std::nullopt;
     const auto& parts = urls.front().groups;
     auto login = login_near(text, urls.front().begin);
     if (!parts[1].empty()) login.user = percent_decoded(parts[1]);
     if (!parts[2].empty() && !config::has_match(parts[2], R"(\{|^:%s$)"))
       login.password = percent_decoded(parts[2].substr(1));
-    return ProgramDatabase{is_postgres, parts[3], parts[4], parts[5], std::move(login)};
+    return ProgramDatabase{engine, parts[3], parts[4], parts[5], std::move(login)};
   }
 
-  std::optional<ProgramDatabase> from_keys(const Text& text, bool is_postgres) const {
+  std::optional<ProgramDatabase> from_keys(const Text& text,
+                                           const database::EngineKind* engine) const {
     if (!config::has_match(text.text, R"((?i)(name|db|database)["']?[ \t]*[:=])"))
       return std::nullopt;
     auto key = format("{}(?:name|db|database)", database_prefix);
-    if (config::has_match(text.text, drivers(is_postgres))) key += "|database";
+    if (config::has_match(text.text, hints_of(*engine).drivers)) key += "|database";
     const auto name = value_in(text, key).value_or("");
     if (!config::has_match(name, R"(^[A-Za-z_][\w-]*$)")) return std::nullopt;
     const auto keys = config::all_matches(text.text, format(R"((?i)\b(?:{})["']?\s*[:=])", key));
     const auto at = keys.empty() ? 0 : keys.front().begin;
     const auto address = database_value(text, at, "host(?:name)?").value_or("");
     return ProgramDatabase{
-        is_postgres, config::captured(address, R"(^([\w.-]*))"),
+        engine, config::captured(address, R"(^([\w.-]*))"),
         database_value(text, at, "port").value_or(config::captured(address, R"(:(\d+))")), name,
         login_near(text, at)};
   }

@@ -8,6 +8,7 @@
 
 #include "app/init/database.h"
 #include "app/init/program_layout.h"
+#include "models/database/values/engine_kind.h"
 #include "scenarios/connect/plan/placed_connector.h"
 
 namespace logquake::scenario::init {
@@ -25,7 +26,7 @@ class ServerSites {
   struct Service {
     const Deployment* deployment;
     config::ComposeService definition;
-    bool is_postgres;
+    const database::EngineKind* engine;
     bool is_main;
   };
   const Service* service_of(const PlacedConnector& connector) const;
@@ -42,7 +43,7 @@ struct ProgramLogin {
 };
 
 struct ProgramDatabase {
-  bool is_postgres = false;
+  const database::EngineKind* engine = &database::mariadb_engine;
   std::string host;  // "localhost" for any name of the loopback address
   std::string port;
   std::string name;

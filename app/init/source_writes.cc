@@ -6,6 +6,7 @@
 #include "app/init/row_changes.h"
 #include "models/database/execution/script.h"
 #include "models/database/server/server.h"
+#include "models/database/values/engine_kind.h"
 #include "models/postgres/server/trial.h"
 #include "scenarios/common/database_users.h"
 #include "scenarios/platform/platform_setup.h"
@@ -57,7 +58,7 @@ std::vector<Value> writes_to_sources(const Scenario& scenario) {
     const auto key = name.substr(0, name.find('.'));
     const auto* server = server_of(setup->plan().cluster, key);
     if (server == nullptr) continue;
-    const auto changes = (server->is_postgres ? postgres_changes : mariadb_changes)(
+    const auto changes = (has_wal(*server) ? postgres_changes : mariadb_changes)(
         *server, key.substr(0, key.find('@')), name.substr(key.size() + 1));
     if (!changes) continue;
     std::vector<Value> statements;

@@ -1,6 +1,7 @@
 #include "app/service_test/h2_replacement.h"
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <fstream>
 
@@ -13,6 +14,20 @@
 
 namespace logquake::scenario::service_test {
 namespace {
+
+struct JdbcDriver {
+  const char* jar;
+  const char* engine;
+  const char* protocol;
+  const char* class_name;
+  const char* dialect;  // of Hibernate
+};
+// The first that a service bundles is used. The last one is added to a service that has none.
+constexpr auto jdbc_drivers = std::to_array<JdbcDriver>({
+    {"BOOT-INF/lib/postgresql-", "postgres", "postgresql", "org.postgresql.Driver", "PostgreSQL"},
+    {"BOOT-INF/lib/mariadb-java-client", "mariadb", "mariadb", "org.mariadb.jdbc.Driver", "MySQL"},
+    {"BOOT-INF/lib/mysql-connector", "mariadb", "mysql", "com.mysql.cj.jdbc.Driver", "MySQL"},
+});
 
 struct BootJar : StartedJar {
   std::string index{};  // its end, which has the names of its files
@@ -106,35 +121,32 @@ bool add_h2_scripts(const BootJar& jar, Workbench& bench, Value& database) {
 
 Status replace_h2_of(const Value& program, const BootJar& jar, Workbench& bench) {
   const auto name = effects::text_at(program, "name");
-  const bool is_postgres = has_entry(jar, "BOOT-INF/lib/postgresql-");
-  const bool is_mariadb = !is_postgres && has_entry(jar, "BOOT-INF/lib/mariadb-java-client");
+  const auto own = std::ranges::find_if(
+      jdbc_drivers, [&jar](const JdbcDriver& each) { return has_entry(jar, each.jar); });
+  const auto& driver = own != jdbc_drivers.end() ? *own : jdbc_drivers.back();
   // With a dash it would count as a copy of the program.
   const auto server = config::replaced(name, "-", "") + "db";
   const auto schema = config::replaced(lower_case(name), "-", "_");
   auto& database = effects::named_table(bench.file.additions, "database", schema);
   database.set("server", Value::of_text(server));
-  database.set("engine", Value::of_text(is_postgres ? "postgres" : "mariadb"));
+  database.set("engine", Value::of_text(driver.engine));
   database.set("user", Value::of_text("app"));
   database.set("password", Value::of_text("any-password"));
   const bool has_schema = add_h2_scripts(jar, bench, database);
 
   auto& addition = effects::named_table(bench.file.additions, "program", name);
-  if (!is_postgres && !is_mariadb && !has_entry(jar, "BOOT-INF/lib/mysql-connector")) {
+  if (own == jdbc_drivers.end()) {
     if (auto added = add_driver(program, jar, bench.folder(), addition); !added) return added;
   }
   auto& variables = effects::inner_table(addition, "env");
   const auto set = [&variables](const char* key, const std::string& value) {
     variables.set(format("SPRING_{}", key), Value::of_text(value));
   };
-  const auto* protocol = is_postgres ? "postgresql" : is_mariadb ? "mariadb" : "mysql";
-  set("DATASOURCE_URL", format("jdbc:{}://{}/{}", protocol, server, schema));
+  set("DATASOURCE_URL", format("jdbc:{}://{}/{}", driver.protocol, server, schema));
   set("DATASOURCE_USERNAME", "app");
   set("DATASOURCE_PASSWORD", "any-password");
-  set("DATASOURCE_DRIVERCLASSNAME", is_postgres  ? "org.postgresql.Driver"
-                                    : is_mariadb ? "org.mariadb.jdbc.Driver"
-                                                 : "com.mysql.cj.jdbc.Driver");
-  const auto dialect =
-      format("org.hibernate.dialect.{}Dialect", is_postgres ? "PostgreSQL" : "MySQL");
+  set("DATASOURCE_DRIVERCLASSNAME", driver.class_name);
+  const auto dialect = format("org.hibernate.dialect.{}Dialect", driver.dialect);
   set("JPA_DATABASEPLATFORM", dialect);
   set("JPA_PROPERTIES_HIBERNATE_DIALECT", dialect);
   // With H2's create-drop or a script at each start, every restart would lose all rows.

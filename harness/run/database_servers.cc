@@ -31,8 +31,7 @@ std::string DatabaseSoftware::folder() const {
   }
   for (const auto& each : folders) {
     std::error_code missing;
-    const auto file =
-        std::filesystem::canonical(each / (is_postgres ? "postgres" : "mariadbd"), missing);
+    const auto file = std::filesystem::canonical(each / programs->executable, missing);
     if (each.is_absolute() && !missing) return file.parent_path();
   }
   return {};
@@ -41,7 +40,7 @@ std::string DatabaseSoftware::folder() const {
 std::string DatabaseSoftware::missing_package() const {
   if (!image.empty() || !folder().empty()) return {};
   return format("the real {} is not installed: run `sudo apt-get install {}`, or name an `image`",
-                title(), is_postgres ? "postgresql" : "mariadb-server");
+                title(), programs->debian_package);
 }
 
 std::map<std::string, DatabaseSoftware> database_software(const Value& document) {
@@ -56,7 +55,8 @@ std::map<std::string, DatabaseSoftware> database_software(const Value& document)
                                     DatabaseSoftware{.place = table.place})
                        .first->second;
     if (const auto* engine = table.find("engine"))
-      server.is_postgres = lower_case(engine->text()).starts_with("postgres");
+      server.programs = lower_case(engine->text()).starts_with("postgres") ? &postgres_programs
+                                                                           : &mariadb_programs;
     if (const auto* version = table.find("version")) server.version = version->integer();
     if (const auto* image = table.find("image")) server.image = image->text();
   }

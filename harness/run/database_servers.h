@@ -9,13 +9,21 @@
 
 namespace logquake::scenario {
 
+struct DatabasePrograms {
+  const char* title;
+  const char* executable;
+  const char* debian_package;
+};
+inline constexpr DatabasePrograms mariadb_programs{"MariaDB", "mariadbd", "mariadb-server"};
+inline constexpr DatabasePrograms postgres_programs{"PostgreSQL", "postgres", "postgresql"};
+
 struct DatabaseSoftware {
-  bool is_postgres = false;
+  const DatabasePrograms* programs = &mariadb_programs;
   std::int64_t version = 0;  // the preferred major version of PostgreSQL; zero: the newest
   std::string image{};
   Place place{};
 
-  const char* title() const { return is_postgres ? "PostgreSQL" : "MariaDB"; }
+  const char* title() const { return programs->title; }
   /// The folder of the installed server's executable; empty if there is none.
   std::string folder() const;
   /// What to install; empty if the server is there, or comes from an image.

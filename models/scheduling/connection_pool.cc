@@ -56,7 +56,8 @@ database::SqlStatus ConnectionPool::Session::connect() {
 database::SqlResult<database::ResultSet> ConnectionPool::Session::execute(
     std::string_view sql, std::vector<database::Value> parameters) {
   if (const auto connected = connect(); !connected) return connected.error();
-  if (client_->is_postgres()) return client_->execute(with_untyped_literals(sql, parameters));
+  if (client_->engine().has_strict_types)
+    return client_->execute(with_untyped_literals(sql, parameters));
   return client_->execute(sql, std::move(parameters));
 }
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "models/database/client/database_client.h"
+#include "models/database/values/engine_kind.h"
 #include "sim/base/closing_order.h"
 
 namespace logquake::scheduling {
@@ -31,7 +32,10 @@ class ConnectionPool {
     database::SqlStatus rollback();
     /// Blocks. execute() does it too.
     database::SqlStatus connect();
-    bool is_postgres() const { return client_ && client_->is_postgres(); }
+    /// Returns MariaDB until the session has connected.
+    const database::EngineKind& engine() const {
+      return client_ ? client_->engine() : database::mariadb_engine;
+    }
 
    private:
     database::SqlStatus end(std::string_view sql);

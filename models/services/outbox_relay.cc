@@ -15,8 +15,7 @@ void make_outbox(ServiceInstance& instance) {
     const auto sql = format(
         "CREATE TABLE IF NOT EXISTS {}(id {} primary key, topic varchar(249) not null, event_key "
         "varchar(255), payload text not null)",
-        instance.service.outbox_table(),
-        session.is_postgres() ? "bigserial" : "bigint auto_increment");
+        instance.service.outbox_table(), session.engine().serial_type);
     if (session.execute(sql)) return;
   }
 }

@@ -1,4 +1,4 @@
-// The verdict of a run, as a pure function of what was observed. See docs/architecture.md.
+// The verdict of a run, as a pure function of what was observed.
 #pragma once
 
 #include <optional>

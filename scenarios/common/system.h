@@ -1,4 +1,4 @@
-// What one folder of scenarios/ adds to the platform. See docs/architecture.md.
+// What one folder of scenarios/ adds to the platform. See scenarios/README.md.
 #pragma once
 
 #include <cstdint>

@@ -6,6 +6,7 @@
 #include "models/cluster.h"
 #include "models/connect/data/debezium_version.h"
 #include "models/connect/generic_sink/sink_delivery.h"
+#include "models/database/values/engine_kind.h"
 #include "scenarios/common/section.h"
 #include "scenarios/connect/excuses.h"
 #include "scenarios/connect/plan/placed_connector.h"
@@ -116,8 +117,9 @@ class ConnectRemedies {
         !(is_named || is({causes::run_ended}) || symptom_.kind == report::HarmKind::violation))
       return;
     // pgjdbc counts seconds.
-    const auto* timeout =
-        connector_of(connector).uses_postgres() ? "socketTimeout=30" : "socketTimeout=30000";
+    const auto* timeout = &connector_of(connector).engine() == &database::postgres_engine
+                              ? "socketTimeout=30"
+                              : "socketTimeout=30000";
     connector.set(next(), "connection.url",
                   url + (url.find('?') != std::string::npos ? "&" : "?") + timeout);
     remedies_.back().is_last_resort = !is_named;
@@ -130,7 +132,7 @@ class ConnectRemedies {
     for (const auto& database : sections(document_, "database")) {
       const auto node = database.key("server", "database-1");
       if (database.text_key == "postgresql_conf" && postgres_servers_.insert(node).second)
-        databases_.add_server({.node = node, .is_postgres = true}, postgres_);
+        databases_.add_server({.node = node, .engine = &database::postgres_engine}, postgres_);
       if (!databases_.has_database(database.key("name")))
         databases_.create(node, database.key("name"), database.key("sql"));
     }

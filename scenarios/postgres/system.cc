@@ -85,7 +85,7 @@ class PostgresPart : public DatabaseServerPart {
 
   void add_targets(FaultTargets& targets) const override {
     const auto& servers = plan().cluster.databases;
-    if (std::ranges::none_of(servers, &ClusterDatabaseServer::is_postgres)) return;
+    if (std::ranges::none_of(servers, has_wal)) return;
     add_bystanders(targets, "slot-reader", readers_.size());
     targets.roles.insert(targets.roles.end(), {"primary", "standby"});
     for (const auto* fact :
@@ -93,7 +93,7 @@ class PostgresPart : public DatabaseServerPart {
       targets.moments.push_back({fact, "database"});
     targets.attacks.push_back(kill_at({{"postgres.commit-visible", "database"}}, Kill::power));
     for (const auto& server : servers) {
-      if (!server.is_postgres || server.primary.empty()) continue;
+      if (!has_wal(server) || server.primary.empty()) continue;
       targets.admin_operations.push_back({std::string(failover_action), server.node});
       targets.attacks.push_back({[node = server.primary](AttackScript& script) {
                                    return promote_lagging_standby(script, node);

@@ -12,6 +12,7 @@ logquake_library(real_database
     model_needs.cc
     postgres_reader.cc
     postgres_stream.cc
+    real_engine.cc
     server_launch.cc
     server_process.cc
     sql_stream.cc

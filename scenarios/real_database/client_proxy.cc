@@ -54,8 +54,7 @@ class ClientProxy : public std::enable_shared_from_this<ClientProxy> {
     if (const auto* hello = message.as<database::Hello>()) {
       pass_request(session_.stream().login(*hello));
       const auto error = first_error(session_.await_response());
-      return connection_.send(database::Welcome{id, error, machine_.server.is_postgres}).ok() &&
-             !error;
+      return connection_.send(database::Welcome{id, error, machine_.server.engine}).ok() && !error;
     }
     const auto* query = message.as<database::Query>();
     LOGQUAKE_CHECK(query != nullptr && query->parameters.empty(),

@@ -55,7 +55,7 @@ class DatabasesWorld final : public World {
     injector.add_role("primary", [&simulation, &cluster](std::string_view) {
       std::vector<sim::NodeId> nodes;
       for (const auto& server : cluster.databases) {
-        if (server.is_postgres) nodes.push_back(simulation.node(server.node).id());
+        if (has_wal(server)) nodes.push_back(simulation.node(server.node).id());
       }
       return nodes;
     });

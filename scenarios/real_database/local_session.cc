@@ -2,6 +2,9 @@
 
 #include <utility>
 
+#include "models/database/values/engine_kind.h"
+#include "scenarios/real_database/real_engine.h"
+
 namespace logquake::scenario::real_database {
 
 bool LocalPort::take(const ProgramFrame& frame) {
@@ -26,7 +29,7 @@ LocalSession::LocalSession(LocalPort& port)
     : port_(port),
       id_(--port.last_id_),
       socket_(std::make_shared<LocalPort::Socket>(port.node_)),
-      stream_(port.server_.is_postgres ? postgres_stream() : mariadb_stream()) {
+      stream_(real_engine_of(*port.server_.engine).make_stream()) {
   socket_->is_open = port.is_listening_;
   if (!is_open()) return;
   port.sockets_[id_] = socket_;

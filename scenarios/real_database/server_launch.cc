@@ -6,13 +6,10 @@
 
 #include "harness/document/patterns.h"
 #include "harness/programs/prepared_volume.h"
+#include "models/database/values/engine_kind.h"
 #include "models/database/values/schema.h"
+#include "scenarios/real_database/real_engine.h"
 #include "sim/base/format.h"
-
-namespace logquake::scenario {
-extern const std::string_view postgres_start_script;  // postgres.sh
-extern const std::string_view mariadb_start_script;   // mariadb.sh
-}  // namespace logquake::scenario
 
 namespace logquake::scenario::real_database {
 namespace {
@@ -104,7 +101,7 @@ std::string mariadb_accounts(const ClusterDatabaseServer& server) {
 
 std::map<std::string, std::string> preparation_files(const ClusterDatabaseServer& server) {
   std::map<std::string, std::string> files{{"databases", ""}};
-  if (server.is_postgres) {
+  if (server.engine == &database::postgres_engine) {
     // Other locales are not installed everywhere.
     files["settings"] =
         without_lines(server.postgresql_conf, R"((?i)^\s*(include|lc_|stats_temp_directory))");
@@ -114,16 +111,16 @@ std::map<std::string, std::string> preparation_files(const ClusterDatabaseServer
     files["settings"] = option_file(server);
     files["accounts"] = mariadb_accounts(server);
   }
+  const auto real = real_engine_of(*server.engine);
+  const std::string verb(real.database_keywords);
   int number = 0;
   for (const auto& each : server.databases) {
-    const auto* verb = server.is_postgres ? "DATABASE" : "DATABASE|SCHEMA";
     if (each.sql.empty() && is_created_by_script(server, verb, each.name)) continue;
     // A dump that creates its own database starts in the system's.
-    const auto* system = server.is_postgres ? "postgres" : "mysql";
+    const std::string system(server.engine->system_database);
     files["databases"] +=
         (is_created_by_script({.databases = {each}}, verb, each.name) ? system : each.name) + "\n";
-    files[format("script-{}", ++number)] =
-        without_bom(each.sql) + (server.is_postgres ? "" : "\n;COMMIT;\n");
+    files[format("script-{}", ++number)] = without_bom(each.sql) + std::string(real.script_ending);
   }
   return files;
 }
@@ -134,9 +131,7 @@ ProgramPlan server_launch(const ClusterDatabaseServer& server, const DatabaseSof
   ProgramPlan program;
   program.name = server.node;
   program.machines = {server.node};
-  program.command = {"sh", "-c",
-                     std::string(server.is_postgres ? postgres_start_script : mariadb_start_script),
-                     "sh"};
+  program.command = {"sh", "-c", std::string(real_engine_of(*server.engine).start_script), "sh"};
   // The folder is no part of the command, so that a journal replays on a computer without the server.
   program.directory = software.folder().empty() ? "/" : software.folder();
   // Both engines rely on it for their control data.

@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <csignal>
 
+#include "models/database/values/engine_kind.h"
 #include "scenarios/real_database/client_proxy.h"
 #include "scenarios/real_database/facts.h"
+#include "scenarios/real_database/real_engine.h"
 #include "sim/base/phrase.h"
 #include "sim/base/text.h"
 #include "sim/injector.h"
@@ -87,8 +89,7 @@ void ServerProcess::watch() {
   auto& is_up = machine_.history.observed()->is_up;
   std::unique_ptr<ContentsReader> reader;
   for (auto last_whole = node_.simulation().now();;) {
-    if (!reader)
-      reader = machine_.server.is_postgres ? postgres_reader(port_) : mariadb_reader(port_);
+    if (!reader) reader = real_engine_of(*machine_.server.engine).make_reader(port_);
     const auto waiting = held_.size();
     release(waiting, read_once(*reader));
     // After the crash of a backend, PostgreSQL recovers without a new start.

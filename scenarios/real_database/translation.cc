@@ -26,7 +26,7 @@ std::string why_databases_are_modelled(const Value& document, const PlannedConne
   };
   for (const auto& [node, server] : database_software(document)) {
     if (auto missing = server.missing_package(); !missing.empty()) return missing;
-    if (server.is_postgres && server.image.empty() &&
+    if (server.programs == &postgres_programs && server.image.empty() &&
         std::ranges::any_of(connectors.declared, needs_plugin))
       return "a plugin other than pgoutput needs an `image`";
   }

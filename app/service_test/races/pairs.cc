@@ -6,6 +6,7 @@
 
 #include "app/service_test/attacks.h"
 #include "harness/document/patterns.h"
+#include "models/database/values/engine_kind.h"
 #include "reports/deviation_text.h"
 #include "scenarios/effects/plan/plan_tables.h"
 #include "sim/base/contains.h"
@@ -28,9 +29,10 @@ std::optional<std::string> last_unit_sql(const Effect& counter, const std::vecto
       counter.place.kind != report::EffectPlace::Kind::table || writer == nullptr ||
       row == calm.items.end() || names.empty() || !calm.key_columns.contains(counter.place.name))
     return std::nullopt;
-  const bool is_postgres = contains(calm.postgres_servers, writer->peer);
-  const auto quoted = [is_postgres](const std::string& name) {
-    const std::string quote = is_postgres ? "\"" : "`";
+  const auto& engine = contains(calm.postgres_servers, writer->peer) ? database::postgres_engine
+                                                                     : database::mariadb_engine;
+  const auto quoted = [&engine](const std::string& name) {
+    const std::string quote(1, engine.identifier_quote);
     return quote + config::replaced(name, ".", quote + "." + quote) + quote;
   };
   std::vector<std::string> conditions;
@@ -40,8 +42,8 @@ std::optional<std::string> last_unit_sql(const Effect& counter, const std::vecto
                config::replaced(effects::value_in(row->now(), column), "'", "''")));
   if (conditions.empty()) return std::nullopt;
   const auto& parts = names.front().groups;
-  return format("{}: UPDATE {} SET {} = {} WHERE {}", is_postgres ? parts[1] : writer->peer,
-                quoted(is_postgres ? parts[2] : parts[0]), quoted(counter.field),
+  return format("{}: UPDATE {} SET {} = {} WHERE {}", engine.has_schemas ? parts[1] : writer->peer,
+                quoted(engine.has_schemas ? parts[2] : parts[0]), quoted(counter.field),
                 effects::amount_text(-counter.by), joined(conditions, " AND "));
 }
 

@@ -70,7 +70,7 @@ constexpr auto dependent_keys = std::to_array<DependentKey>({
 
 bool takes_effect(const DependentKey& dependent, const Properties& config) {
   const std::string value = lower_case(trimmed_value(setting_in(config, dependent.name)));
-  if (std::string_view(dependent.name) == "heartbeat.action.query" && is_postgres_cdc(config))
+  if (std::string_view(dependent.name) == "heartbeat.action.query" && reads_wal(config))
     return false;  // it is modelled
   // A heartbeat's SELECT leaves nothing in the binary log.
   if (value.empty() || value == dependent.usual || value.starts_with("select ")) return false;
@@ -107,7 +107,7 @@ std::string successor_value(const std::string& name, const std::string& value) {
 
 /// Debezium 2 cannot start without its own history settings, whatever else the file has.
 bool is_for_debezium_1(const Properties& config) {
-  if (is_postgres_cdc(config))
+  if (reads_wal(config))
     return config.contains("database.server.name") && !config.contains("topic.prefix");
   const auto has = [&config](std::string_view prefix) {
     return std::ranges::any_of(
@@ -192,7 +192,7 @@ Translation translate_cdc(const Properties& config) {
     translation.renamed[name] = successor;
   }
   translation.config.emplace("schema.name.adjustment.mode", "avro");  // Debezium 1's default
-  if (is_postgres_cdc(config)) {
+  if (reads_wal(config)) {
     if (setting_in(config, "snapshot.mode") == "exported")
       translation.config["snapshot.mode"] = "initial";
     if (setting_in(config, "plugin.name").starts_with("wal2json"))
@@ -293,7 +293,7 @@ static ConfigDefinition build_cdc_definition() {
 ConfigDefinition cdc_definition() { return built_once<build_cdc_definition>(); }
 
 ConfigDefinition cdc_definition_for(const Properties& config) {
-  return is_postgres_cdc(config) ? postgres_cdc_definition() : cdc_definition();
+  return reads_wal(config) ? postgres_cdc_definition() : cdc_definition();
 }
 
 std::vector<ConfigProblem> cdc_problems(const Properties& config) {
@@ -317,7 +317,7 @@ std::vector<ConfigProblem> cdc_problems(const Properties& config) {
   }
   check_queue(config, problems);
   check_open_keys(config, problems);
-  if (is_postgres_cdc(config)) {
+  if (reads_wal(config)) {
     add_postgres_problems(config, problems);
     return problems;
   }
@@ -362,7 +362,7 @@ std::vector<IdleSetting> cdc_idle_settings(const Properties& config) {
           {name, name, "it is passed to the JDBC driver, which is simulated with its defaults"});
     }
   }
-  if (is_postgres_cdc(config)) add_postgres_idle_settings(config, idle);
+  if (reads_wal(config)) add_postgres_idle_settings(config, idle);
   return idle;
 }
 

@@ -12,7 +12,7 @@ namespace {
 std::optional<ConnectorLogin> cdc_login(const Properties& config) {
   const auto settings = CdcSettings::of(config);
   if (!settings) return std::nullopt;
-  if (settings->is_postgres())
+  if (settings->engine().has_schemas)
     return ConnectorLogin{settings->host_and_port, settings->postgres.database, settings->user,
                           settings->password};
   auto named = list_value(setting_in(config, "database.include.list"));
@@ -39,7 +39,7 @@ std::optional<std::string> cdc_topic(const Properties& config, const std::string
 std::vector<std::string> cdc_own_topics(const Properties& config) {
   const auto settings = CdcSettings::of(config);
   if (!settings) return {};
-  if (settings->is_postgres())
+  if (settings->engine().has_wal)
     return {settings->prefix + ".message", settings->transaction_topic, settings->heartbeat_topic};
   return {setting_in(settings->history, "kafka.topic"), settings->prefix,
           settings->transaction_topic, settings->heartbeat_topic};

@@ -95,7 +95,7 @@ void read_postgres_settings(const Properties& config, const ParsedConfig& parsed
 
 bool is_cdc(const Properties& config) {
   const std::string name = simple_name(trimmed_value(setting_in(config, "connector.class")));
-  return name.starts_with("MariaDb") || name.starts_with("MySql") || is_postgres_cdc(config);
+  return name.starts_with("MariaDb") || name.starts_with("MySql") || reads_wal(config);
 }
 
 bool NameFilter::passes(std::string_view name) const {
@@ -147,14 +147,13 @@ Result<CdcSettings> CdcSettings::of(const Properties& written) {
   settings.snapshot_delay = span_setting(*parsed, "snapshot.delay.ms");
   settings.streaming_delay = span_setting(*parsed, "streaming.delay.ms");
   settings.max_retries = parsed->integer("errors.max.retries");
-  (is_postgres_cdc(config) ? read_postgres_settings : read_binlog_settings)(config, *parsed,
-                                                                            settings);
+  (reads_wal(config) ? read_postgres_settings : read_binlog_settings)(config, *parsed, settings);
   return settings;
 }
 
 std::pair<std::string, std::string> CdcSettings::parts_of(const std::string& database,
                                                           const std::string& table) const {
-  if (!is_postgres()) return {database, table};
+  if (!engine().has_schemas) return {database, table};
   const auto dot = table.find('.');
   if (dot == std::string::npos) return {"public", table};
   return {table.substr(0, dot), table.substr(dot + 1)};
@@ -165,20 +164,20 @@ std::string CdcSettings::table_in(const std::string& schema, const std::string& 
 }
 
 std::string CdcSettings::id_of(const std::string& full_name) const {
-  if (!is_postgres()) return full_name;
+  if (!engine().has_schemas) return full_name;
   const auto [schema, name] =
       parts_of({}, full_name.substr(std::min(postgres.database.size() + 1, full_name.size())));
   return format("{}.{}", schema, name);
 }
 
 bool CdcSettings::captures(const std::string& database) const {
-  if (is_postgres()) return database == postgres.database;
+  if (engine().has_schemas) return database == postgres.database;
   return database != "information_schema" && databases.passes(database);
 }
 
 bool CdcSettings::captures(const std::string& database, const std::string& table) const {
   const auto name = format("{}.{}", database, table);
-  if (is_postgres() && !databases.passes(parts_of(database, table).first)) return false;
+  if (engine().has_schemas && !databases.passes(parts_of(database, table).first)) return false;
   return captures(database) && (tables.passes(id_of(name)) || name == signal_table);
 }
 

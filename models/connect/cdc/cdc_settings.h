@@ -11,6 +11,7 @@
 #include "models/connect/cdc/column_rules.h"
 #include "models/connect/cdc/postgres_settings.h"
 #include "models/connect/data/config_definition.h"
+#include "models/database/values/engine_kind.h"
 #include "sim/base/regex.h"
 #include "sim/base/time.h"
 
@@ -35,7 +36,9 @@ struct CdcSettings {
 
   // Tables are named as in facts. On PostgreSQL `table` is "users" in the schema public, otherwise
   // "schema.users".
-  bool is_postgres() const { return !postgres.database.empty(); }
+  const database::EngineKind& engine() const {
+    return postgres.database.empty() ? database::mariadb_engine : database::postgres_engine;
+  }
   /// The database, or on PostgreSQL the schema, and the table's bare name.
   std::pair<std::string, std::string> parts_of(const std::string& database,
                                                const std::string& table) const;

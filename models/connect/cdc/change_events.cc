@@ -232,7 +232,7 @@ void ChangeEvents::add_event(const database::TableSchema& table, const std::stri
     add(shape.topic, std::move(key), {}, std::move(headers));
   const bool has_key = row != nullptr && table.primary_key() != nullptr;
   // A binary log position identifies a change by itself; an LSN does not (PG-OUT-2).
-  if (!has_key && !settings_.is_postgres()) return;
+  if (!has_key && !settings_.engine().has_wal) return;
   for (std::size_t at = first; at < records.size(); ++at) {
     records[at].table = table.full_name();
     if (has_key) records[at].row_key = database::key_text(*row, table.primary_key()->columns);

@@ -100,7 +100,7 @@ ConfigDefinition build_postgres_cdc_definition() {
 
 }  // namespace
 
-bool is_postgres_cdc(const Properties& config) {
+bool reads_wal(const Properties& config) {
   const std::string written = setting_in(config, "connector.class");
   const auto name = trimmed_value(written);
   return name == "io.debezium.connector.postgresql.PostgresConnector" ||

@@ -12,8 +12,8 @@
 
 namespace logquake::connect {
 
-/// Whether `connector.class` names it.
-bool is_postgres_cdc(const Properties& config);
+/// Whether `connector.class` names Debezium's connector for PostgreSQL.
+bool reads_wal(const Properties& config);
 
 struct PostgresCdcSettings {
   static PostgresCdcSettings of(const Properties& config, const ParsedConfig& parsed);

@@ -28,7 +28,7 @@ std::pair<std::string, std::string> database_and_table(const std::string& name) 
 }
 
 std::string reported_table(const JdbcDialect& dialect, const std::string& name) {
-  return dialect.is_postgres ? dialect.full_name(dialect.parse_table(name)) : name;
+  return dialect.has_schemas() ? dialect.full_name(dialect.parse_table(name)) : name;
 }
 
 /// Another task may have created the table or column first.
@@ -190,11 +190,11 @@ Status CdcSinkTask::put(const std::vector<SinkRecord>& records) {
 }
 
 std::string CdcSinkTask::column_sql(const std::string& name) const {
-  return dialect_.is_postgres ? dialect_.sql(name) : database::quoted_name(name);
+  return dialect_.has_schemas() ? dialect_.sql(name) : database::quoted_name(name);
 }
 
 std::string CdcSinkTask::table_sql(const std::string& name) const {
-  if (dialect_.is_postgres) return dialect_.sql(dialect_.parse_table(name));
+  if (dialect_.has_schemas()) return dialect_.sql(dialect_.parse_table(name));
   const auto [database, table] = database_and_table(name);
   return (database.empty() ? "" : column_sql(database) + ".") + column_sql(table);
 }
@@ -207,7 +207,7 @@ std::string CdcSinkTask::for_each_of(const std::vector<FieldValue>& fields, std:
     const std::string name = column_sql(field.name);
     for (auto at = part.find("{0}"); at != part.npos; at = part.find("{0}", at + name.size()))
       part.replace(at, 3, name);
-    if (dialect_.is_postgres && !table.empty()) {
+    if (dialect_.has_strict_types() && !table.empty()) {
       part.pop_back();
       part += sink_placeholder_of(*field.data.schema, columns_.at(table).at(lower_case(field.name)),
                                   dialect_);
@@ -218,7 +218,7 @@ std::string CdcSinkTask::for_each_of(const std::vector<FieldValue>& fields, std:
 }
 
 std::string CdcSinkTask::upsert_clause(const Change& change) const {
-  if (!dialect_.is_postgres)
+  if (!dialect_.upserts_on_conflict)
     return " ON DUPLICATE KEY UPDATE " +
            for_each_of(change.others.empty() ? change.keys : change.others, "{0}=VALUES({0})");
   return format(" ON CONFLICT ({}) DO {}", for_each_of(change.keys, "{0}"),
@@ -232,7 +232,7 @@ Status CdcSinkTask::define(const std::string& table, const std::string& statemen
   if (auto checked = check_unquoted(statement); !checked) return checked;
   const auto done = client_->execute(statement);
   if (!done && !is_lost_ddl_race(done.error())) return write_failure(done.error());
-  if (dialect_.is_postgres) {  // PG-TXN-4, PG-TXN-5
+  if (dialect_.engine->has_strict_transactions) {
     if (auto ended = done ? client_->commit() : client_->rollback(); !ended)
       return write_failure(ended.error());
   }
@@ -247,7 +247,7 @@ Status CdcSinkTask::prepare_table(const Change& change) {
   if (is_new) {
     const TableId id = dialect_.parse_table(change.table);
     const auto [database, table] =
-        dialect_.is_postgres ? std::pair(id.schema, id.table) : database_and_table(change.table);
+        dialect_.has_schemas() ? std::pair(id.schema, id.table) : database_and_table(change.table);
     const auto columns = client_->columns(table, database);
     if (!columns) return write_failure(columns.error());
     for (const auto& column : *columns) {
@@ -328,7 +328,7 @@ Status CdcSinkTask::write(const Change& change) {
 }
 
 Status CdcSinkTask::check_unquoted(std::string statement) {
-  if (config_.flag("quote.identifiers") || dialect_.is_postgres) return {};
+  if (config_.flag("quote.identifiers") || dialect_.has_schemas()) return {};
   std::erase(statement, '`');
   std::ranges::replace(statement, '?', '0');
   const auto parsed = database::parse_statement(statement);

@@ -121,7 +121,7 @@ std::string sink_placeholder_of(const Schema& schema, std::string_view column_ty
 
 Result<std::string> sink_column_of(const Schema& schema, bool is_key, const JdbcDialect& dialect) {
   std::string text =
-      dialect.is_postgres ? postgres_sink_type_of(schema) : sink_type_of(schema, is_key);
+      dialect.has_strict_types() ? postgres_sink_type_of(schema) : sink_type_of(schema, is_key);
   if (text.empty()) {
     return connect_error(format("Failed to resolve column type for schema: {} ({})",
                                 name_of(schema.type), schema.name.empty() ? "null" : schema.name));
@@ -130,9 +130,9 @@ Result<std::string> sink_column_of(const Schema& schema, bool is_key, const Jdbc
     const database::Value usual =
         sink_value_of({std::make_shared<const Schema>(schema), {}}, dialect);
     const bool is_number = usual.as<std::int64_t>() != nullptr;
-    text += " DEFAULT " + (is_number             ? to_string(usual)
-                           : dialect.is_postgres ? postgres::quote_literal(to_string(usual))
-                                                 : database::quoted_text(to_string(usual)));
+    text += " DEFAULT " + (is_number                    ? to_string(usual)
+                           : dialect.has_strict_types() ? postgres::quote_literal(to_string(usual))
+                                                        : database::quoted_text(to_string(usual)));
   }
   return text + (schema.optional && !is_key ? " NULL" : " NOT NULL");
 }
@@ -142,7 +142,7 @@ database::Value sink_value_of(const SchemaAndValue& data, const JdbcDialect& dia
   const Value value = data.value.is_null() ? schema.default_value.value_or(Value()) : data.value;
   if (value.structure() != nullptr && schema.name == variable_decimal_name)
     return variable_decimal_parameter(*value.structure());
-  if (dialect.is_postgres) {
+  if (dialect.has_strict_types()) {
     if (auto text = postgres_cast_parameter(schema, value); !text.is_null()) return text;
     if (value.text() != nullptr) return database::Value(*value.text());
     if (value.integer() != nullptr && schema.name == duration_schema_name)

@@ -3,6 +3,7 @@
 #include "models/connect/jdbc/jdbc_facts.h"
 #include "models/connect/jdbc/jdbc_parameters.h"
 #include "models/connect/probes.h"
+#include "models/database/values/engine_kind.h"
 #include "sim/base/format.h"
 
 namespace logquake::connect {
@@ -61,16 +62,16 @@ database::SqlResult<database::DatabaseClient> JdbcConnection::connect_once() {
   connection.user = url->user.value_or(settings_.user);
   connection.password = url->password.value_or(settings_.password);
   connection.database =
-      url->is_postgres() && url->database.empty() ? connection.user : url->database;
+      url->engine().has_schemas && url->database.empty() ? connection.user : url->database;
   connection.connect_timeout = url->connect_timeout.value_or(login_timeout);
   connection.socket_timeout = url->socket_timeout.value_or(connection.socket_timeout);
   auto client = database::DatabaseClient::connect(node_, connection);
   if (!client.ok()) return client;
-  if (client->is_postgres() != url->is_postgres())
+  if (&client->engine() != &url->engine())
     return SqlError{SqlErrorCode::cannot_connect, "08001",
                     format("the server at {} does not speak the protocol of jdbc:{}",
                            url->host_and_port(), url->subprotocol)};
-  if (url->is_postgres()) {
+  if (&url->engine() == &database::postgres_engine) {
     if (auto status = configure_postgres_session(*client, *url, settings_.time_zone); !status)
       return status.error();
   }
@@ -125,7 +126,7 @@ std::string sql_exception_text(const database::SqlError& error) {
 
 bool is_non_transient(const database::SqlError& error, const JdbcUrl& url,
                       const DriverSettings& driver) {
-  if (url.is_postgres()) return false;
+  if (url.engine().has_strict_transactions) return false;
   if (error.is_connection_loss()) return !driver.lost_connection_is_transient;
   const std::string_view state = std::string_view(error.sqlstate).substr(0, 2);
   return state == "22" || state == "23" || state == "42";

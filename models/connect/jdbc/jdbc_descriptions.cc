@@ -14,7 +14,7 @@ std::vector<std::string> polled_tables(const Properties& config, const std::stri
                                        std::vector<std::string> tables) {
   if (!setting_in(config, "query").empty()) return {};
   std::vector<TableId> listed;
-  if (JdbcDialect::of(config).is_postgres) {
+  if (JdbcDialect::of(config).has_schemas()) {
     listed = postgres_table_ids(tables, trimmed_settings(config));
   } else {
     for (auto& table : tables) listed.push_back({database, "", std::move(table)});
@@ -30,7 +30,7 @@ std::vector<std::string> polled_tables(const Properties& config, const std::stri
 std::optional<std::string> prefixed_topic(const Properties& config, const std::string& /*database*/,
                                           const std::string& table) {
   return setting_in(config, "topic.prefix") +
-         (JdbcDialect::of(config).is_postgres ? table.substr(table.find('.') + 1) : table);
+         (JdbcDialect::of(config).has_schemas() ? table.substr(table.find('.') + 1) : table);
 }
 
 std::string formatted_table(const Properties& config, const std::string& topic) {
@@ -40,7 +40,7 @@ std::string formatted_table(const Properties& config, const std::string& topic) 
     settings.table_name_format = wanted;
   const auto table = destination_table(settings, topic);
   if (!table) return {};
-  if (settings.dialect.is_postgres) return settings.dialect.full_name(*table);
+  if (settings.dialect.has_schemas()) return settings.dialect.full_name(*table);
   return table->database().empty() ? table->table : table->database() + "." + table->table;
 }
 

@@ -4,14 +4,18 @@
 
 #include "models/connect/jdbc/jdbc_parameters.h"
 #include "models/connect/jdbc/jdbc_url.h"
+#include "models/database/values/engine_kind.h"
 #include "sim/base/format.h"
 
 namespace logquake::connect {
 
 JdbcDialect JdbcDialect::of(const Properties& written) {
-  if (!is_postgres_url(setting_in(written, "connection.url"))) return {};
+  if (&engine_of_url(setting_in(written, "connection.url")) != &database::postgres_engine)
+    return {};
   const Properties config = trimmed_settings(written);
-  JdbcDialect dialect{true, lower_case(setting_in(config, "quote.sql.identifiers")) != "never"};
+  JdbcDialect dialect{.engine = &database::postgres_engine,
+                      .upserts_on_conflict = true,
+                      .quotes = lower_case(setting_in(config, "quote.sql.identifiers")) != "never"};
   const auto url = parse_jdbc_url(setting_in(config, "connection.url"), driver_properties(config));
   if (!url) return dialect;
   const Properties parameters = parameters_of(url->parameters, driver_properties(config));
@@ -29,24 +33,24 @@ JdbcDialect JdbcDialect::of(const Properties& written) {
 }
 
 std::string JdbcDialect::sql(std::string_view column) const {
-  if (!is_postgres) return connect::quoted(column);
+  if (!has_schemas()) return connect::quoted(column);
   return quotes ? format("\"{}\"", column) : std::string(column);
 }
 
 std::string JdbcDialect::sql(const TableId& table) const {
-  if (!is_postgres) return quoted(table);
+  if (!has_schemas()) return quoted(table);
   return quotes ? to_string(table) : unquoted(table);
 }
 
 std::string JdbcDialect::stored(std::string_view name) const {
-  if (!is_postgres) return std::string(name);
+  if (!has_schemas()) return std::string(name);
   constexpr std::size_t longest = 63;
   name = name.substr(0, longest);
   return quotes ? std::string(name) : lower_case(name);
 }
 
 TableId JdbcDialect::parse_table(std::string_view text) const {
-  if (!is_postgres) return parse_table_id(text);
+  if (!has_schemas()) return parse_table_id(text);
   std::string name(text);
   std::ranges::replace(name, '"', '`');
   const TableId id = parse_table_id(name);
@@ -54,7 +58,7 @@ TableId JdbcDialect::parse_table(std::string_view text) const {
 }
 
 std::string JdbcDialect::full_name(const TableId& table) const {
-  if (!is_postgres) return unquoted(table);
+  if (!has_schemas()) return unquoted(table);
   const std::string& home = table.schema.empty() ? schema : table.schema;
   return unquoted({table.catalog.empty() ? database : table.catalog, home == "public" ? "" : home,
                    table.table});

@@ -7,11 +7,14 @@
 
 #include "models/connect/data/config_definition.h"
 #include "models/connect/jdbc/table_id.h"
+#include "models/database/values/engine_kind.h"
 
 namespace logquake::connect {
 
 struct JdbcDialect {
-  bool is_postgres = false;
+  const database::EngineKind* engine = &database::mariadb_engine;
+  /// The upsert is ON CONFLICT, and not ON DUPLICATE KEY UPDATE.
+  bool upserts_on_conflict = false;
   // PostgreSQL only.
   bool quotes = true;
   std::string database{};
@@ -23,6 +26,9 @@ struct JdbcDialect {
 
   /// By `connection.url`, its parameters and `quote.sql.identifiers`.
   static JdbcDialect of(const Properties& written);
+
+  bool has_schemas() const { return engine->has_schemas; }
+  bool has_strict_types() const { return engine->has_strict_types; }
 
   /// As a statement has them.
   std::string sql(std::string_view column) const;

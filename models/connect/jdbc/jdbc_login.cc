@@ -13,10 +13,11 @@ std::optional<ConnectorLogin> connector_login(const Properties& written) {
   const auto* user = config.contains("connection.username") && !config.contains("connection.user")
                          ? "connection.username"
                          : "connection.user";
-  return ConnectorLogin{url->host_and_port(),
-                        url->is_postgres() ? JdbcDialect::of(config).database : url->database,
-                        url->user.value_or(setting_in(config, user)),
-                        url->password.value_or(setting_in(config, "connection.password"))};
+  return ConnectorLogin{
+      url->host_and_port(),
+      url->engine().has_schemas ? JdbcDialect::of(config).database : url->database,
+      url->user.value_or(setting_in(config, user)),
+      url->password.value_or(setting_in(config, "connection.password"))};
 }
 
 }  // namespace logquake::connect

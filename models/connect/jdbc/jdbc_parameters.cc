@@ -5,6 +5,7 @@
 #include <optional>
 #include <span>
 
+#include "models/database/values/engine_kind.h"
 #include "sim/base/format.h"
 #include "sim/base/suggestion.h"
 #include "sim/base/text.h"
@@ -236,10 +237,12 @@ std::vector<std::string> refused_parameters() {
   return names;
 }
 
-std::vector<DriverParameter> judge_parameters(const Properties& parameters, bool of_postgres) {
+std::vector<DriverParameter> judge_parameters(const Properties& parameters,
+                                              const database::EngineKind& engine) {
+  const bool is_pgjdbc = &engine == &database::postgres_engine;
   std::vector<DriverParameter> judged;
   for (const auto& [name, value] : parameters)
-    judged.push_back(judge(of_postgres ? pgjdbc_parameters : mariadb_parameters, name, value));
+    judged.push_back(judge(is_pgjdbc ? pgjdbc_parameters : mariadb_parameters, name, value));
   return judged;
 }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "models/connect/data/config_definition.h"
+#include "models/database/values/engine_kind.h"
 
 namespace logquake::connect {
 
@@ -32,8 +33,8 @@ Properties driver_properties(const Properties& properties);
 Properties parameters_of(std::string_view text, Properties beside = {});
 
 /// What becomes of each parameter, in the order of their names.
-std::vector<DriverParameter> judge_parameters(const Properties& parameters,
-                                              bool of_postgres = false);
+std::vector<DriverParameter> judge_parameters(
+    const Properties& parameters, const database::EngineKind& engine = database::mariadb_engine);
 
 /// The names of those that are refused with some of their values.
 std::vector<std::string> refused_parameters();

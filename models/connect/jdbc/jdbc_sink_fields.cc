@@ -122,7 +122,7 @@ std::vector<std::string> keys_first(const SinkFields& fields) {
 
 std::string placeholder(const SinkFields& fields, const std::string& name,
                         bool casts_strings = true) {
-  if (!fields.dialect.is_postgres) return "?";
+  if (!fields.dialect.has_strict_types()) return "?";
   const SinkField& field = *fields.find(name);
   return postgres_placeholder(fields.dialect, *field.schema, field.column_type, casts_strings);
 }
@@ -153,7 +153,8 @@ std::string default_text(const Schema& schema, const JdbcDialect& dialect) {
       return "'" + date_time_text(civil_of_milliseconds(*integer), 3).substr(11) + "'";
     return format("{}", *integer);
   }
-  if (dialect.is_postgres && value.boolean() != nullptr) return *value.boolean() ? "TRUE" : "FALSE";
+  if (dialect.has_strict_types() && value.boolean() != nullptr)
+    return *value.boolean() ? "TRUE" : "FALSE";
   if (const auto* flag = value.boolean()) return *flag ? "1" : "0";
   if (const auto* text = value.text()) return "'" + *text + "'";
   if (const auto* bytes = value.bytes()) {
@@ -173,7 +174,8 @@ Result<std::string> postgres_column_type(const Schema& schema) {
 }
 
 Result<std::string> column_spec(const SinkField& field, const JdbcDialect& dialect) {
-  const auto type = (dialect.is_postgres ? postgres_column_type : column_type_text)(*field.schema);
+  const auto type =
+      (dialect.has_strict_types() ? postgres_column_type : column_type_text)(*field.schema);
   if (!type.ok()) return type;
   std::string out = dialect.sql(field.name) + " " + type.value();
   if (field.schema->default_value) return out + " DEFAULT " + default_text(*field.schema, dialect);
@@ -337,14 +339,14 @@ Status validate_sink_record(const JdbcSinkSettings& settings, const SinkRecord& 
 std::string insert_text(const TableId& table, const SinkFields& fields) {
   const auto names = keys_first(fields);
   return format("INSERT INTO {0}{1}({2}) VALUES{1}({3})", fields.dialect.sql(table),
-                fields.dialect.is_postgres ? " " : "", column_list(fields, names),
+                fields.dialect.upserts_on_conflict ? " " : "", column_list(fields, names),
                 placeholders(fields, names));
 }
 
 std::string upsert_text(const TableId& table, const SinkFields& fields) {
   const auto names = keys_first(fields);
   std::string updates;
-  if (fields.dialect.is_postgres) {
+  if (fields.dialect.upserts_on_conflict) {
     for (const auto& name : fields.others)
       updates += format("{0}{1}=EXCLUDED.{1}", updates.empty() ? "UPDATE SET " : ",",
                         fields.dialect.sql(name));

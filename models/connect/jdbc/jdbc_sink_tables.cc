@@ -43,8 +43,8 @@ database::SqlResult<std::optional<SinkTables::Columns>> SinkTables::look_up(
 // The name is a LIKE pattern and the database part is ignored by the driver (C-JSI-2, C-JSI-49).
 database::SqlResult<std::optional<SinkTables::Columns>> SinkTables::refresh(
     database::DatabaseClient& client, const TableId& table) {
-  std::vector<std::string> databases = {client.is_postgres() ? table.schema : ""};
-  if (context_.driver.all_databases && !client.is_postgres()) {
+  std::vector<std::string> databases = {client.engine().has_schemas ? table.schema : ""};
+  if (context_.driver.all_databases && !client.engine().has_schemas) {
     auto all = client.databases();
     if (!all.ok()) return all.error();
     databases = std::move(all).value();
@@ -57,7 +57,8 @@ database::SqlResult<std::optional<SinkTables::Columns>> SinkTables::refresh(
     for (auto& column : *columns) {
       if (!(column.is_of_view ? settings_.sees_views : settings_.sees_tables)) continue;
       if (column.is_of_view) views_.insert(table);
-      if (client.is_postgres()) native_types_[table][column.name] = column.type.native_name;
+      if (client.engine().has_strict_types)
+        native_types_[table][column.name] = column.type.native_name;
       names.push_back(std::move(column.name));
     }
   }
@@ -89,7 +90,7 @@ Written SinkTables::create(database::DatabaseClient& client, const TableId& tabl
   if (!statement.ok()) return WriteError::of(statement.error());
   const auto created = apply_ddl(client, table, statement.value());
   // PG-TXN-4: the transaction is aborted, so only a retry of the batch can look again.
-  if (!created && client.is_postgres()) return WriteError::of(created.error());
+  if (!created && client.engine().has_strict_transactions) return WriteError::of(created.error());
   // A failure may be a race with another task: settled by looking again (C-JSI-47).
   const auto now_known = refresh(client, table);
   if (created.ok()) {
@@ -126,7 +127,7 @@ Written SinkTables::amend(database::DatabaseClient& client, const TableId& table
     const auto statement = alter_table_text(table, missing, settings_.dialect);
     if (!statement.ok()) return WriteError::of(statement.error());
     const auto altered = apply_ddl(client, table, statement.value());
-    if (!altered && client.is_postgres()) return WriteError::of(altered.error());
+    if (!altered && client.engine().has_strict_transactions) return WriteError::of(altered.error());
     if (const auto seen = refresh(client, table); !seen.ok()) return WriteError::of(seen.error());
     if (altered.ok()) {
       context_.node.probe(table_altered);

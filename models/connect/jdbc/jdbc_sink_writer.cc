@@ -53,7 +53,7 @@ LOGQUAKE_HOT SchemaAndValue column_of(const JdbcSinkSettings& settings, const Si
 
 Result<database::Value> bound_parameter(const JdbcSinkSettings& settings,
                                         const SchemaAndValue& data) {
-  if (settings.dialect.is_postgres) {
+  if (settings.dialect.has_strict_types()) {
     if (auto text = postgres_cast_parameter(*data.schema, data.value); !text.is_null()) return text;
   }
   return parameter_of(*data.schema, shown_in_zone(*data.schema, data.value, settings.zone));
@@ -190,7 +190,7 @@ Written JdbcSinkWriter::prepare(database::DatabaseClient& client, TableBuffer& b
   buffer.fields = std::move(fields).value();
   if (auto ready = tables_.create_or_amend(client, buffer.table, buffer.fields); !ready.ok())
     return ready;
-  if (client.is_postgres()) tables_.add_column_types(buffer.table, buffer.fields);
+  if (client.engine().has_strict_types) tables_.add_column_types(buffer.table, buffer.fields);
   buffer.columns = buffer.fields.keys;
   const auto& others = buffer.fields.others;
   switch (settings_.insert_mode) {
@@ -251,7 +251,7 @@ Written JdbcSinkWriter::flush(database::DatabaseClient& client, TableBuffer& buf
         continue;
       }
       if (!first_error) first_error = result.error();
-      if (result.error().is_connection_loss() || client.is_postgres()) break;  // PG-TXN-4
+      if (result.error().is_connection_loss() || client.engine().has_strict_transactions) break;
     }
     if (first_error) return WriteError::of(*first_error);
   }

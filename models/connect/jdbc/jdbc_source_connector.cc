@@ -20,7 +20,7 @@ database::SqlResult<std::vector<std::string>> names_in(database::DatabaseClient&
   if (contains(types, "TABLE")) names = client.tables(database);
   if (!names || !contains(types, "VIEW")) return names;
   const auto views = client.execute(
-      client.is_postgres()
+      client.engine().has_schemas
           ? "SELECT table_schema || '.' || table_name FROM information_schema.tables WHERE "
             "table_type = 'VIEW'"
           : format("SHOW FULL TABLES{} WHERE Table_type = 'VIEW'",
@@ -94,9 +94,9 @@ Result<bool> JdbcSourceConnector::update_tables() {
   auto client = connection_->get();
   if (!client.ok()) return client.error();
   const auto dialect = JdbcDialect::of(properties_);
-  std::vector<std::string> databases = {dialect.is_postgres ? "" : database_};
+  std::vector<std::string> databases = {dialect.has_schemas() ? "" : database_};
   std::vector<TableId> listed;
-  if (context_.driver.all_databases && !dialect.is_postgres &&
+  if (context_.driver.all_databases && !dialect.has_schemas() &&
       !properties_.contains("catalog.pattern")) {
     auto all = client.value()->databases();
     if (!all.ok()) {
@@ -111,7 +111,7 @@ Result<bool> JdbcSourceConnector::update_tables() {
       connection_->close();
       return false;
     }
-    if (dialect.is_postgres) {
+    if (dialect.has_schemas()) {
       listed = postgres_table_ids(*names, properties_);
     } else {
       for (std::string& name : *names) listed.push_back({database, "", std::move(name)});

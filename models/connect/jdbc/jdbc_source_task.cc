@@ -118,7 +118,8 @@ Result<JdbcSourceOffset> JdbcSourceTask::initial_offset() {
     return connect_error("Error while getting initial timestamp from database: " +
                          sql_exception_text(now.error()));
   }
-  return JdbcSourceOffset{std::nullopt, url_.is_postgres() ? *now : settings_.instant_of(*now)};
+  return JdbcSourceOffset{std::nullopt,
+                          url_.engine().has_instants ? *now : settings_.instant_of(*now)};
 }
 
 // C-JSO-38.

@@ -174,8 +174,9 @@ database::SqlResult<std::vector<database::Value>> JdbcTableQuerier::parameters(
       std::chrono::duration_cast<std::chrono::microseconds>(settings_.timestamp_delay).count();
   const auto begin = date_time(settings_.reading_at(offset_.after_microseconds()));
   // PostgreSQL's time is an instant, of which the connector keeps the milliseconds.
-  const auto end = date_time(client.is_postgres() ? settings_.reading_at(*now / 1000 * 1000 - delay)
-                                                  : *now - delay);
+  const auto end =
+      date_time(client.engine().has_instants ? settings_.reading_at(*now / 1000 * 1000 - delay)
+                                             : *now - delay);
   if (bounds_.incrementing.empty()) return Values{begin, end};
   return Values{end, begin, id, begin};
 }
@@ -189,7 +190,7 @@ database::SqlResult<QueryStarted> JdbcTableQuerier::start_query(database::Databa
   if (!bound.ok()) return bound.error();
   auto result = client.execute(text, std::move(bound).value());
   if (!result.ok()) return result.error();
-  if (client.is_postgres()) drop_unsupported_columns(*result);
+  if (client.engine().has_strict_types) drop_unsupported_columns(*result);
   auto schema = schema_of_columns(table_.table, result->columns, settings_.tiny_int_is_bit,
                                   settings_.numeric_mapping);
   if (!same_schema(schema, schema_)) schema_ = std::move(schema);

@@ -4,6 +4,7 @@
 
 #include "models/connect/api/http.h"
 #include "models/connect/jdbc/jdbc_parameters.h"
+#include "models/database/values/engine_kind.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
@@ -110,8 +111,9 @@ Result<JdbcUrl> parse_postgres_url(std::string_view rest, const std::string& who
 
 }  // namespace
 
-bool is_postgres_url(std::string_view url) {
-  return trimmed_value(url).starts_with("jdbc:postgresql:");
+const database::EngineKind& engine_of_url(std::string_view url) {
+  return trimmed_value(url).starts_with("jdbc:postgresql:") ? database::postgres_engine
+                                                            : database::mariadb_engine;
 }
 
 std::string JdbcUrl::host_and_port() const { return format("{}:{}", host, port); }
@@ -128,7 +130,8 @@ Result<JdbcUrl> parse_jdbc_url(std::string_view url, const Properties& beside) {
   JdbcUrl parsed;
   parsed.subprotocol = url.substr(scheme.size(), subprotocol_end(url) - scheme.size());
   url.remove_prefix(subprotocol_end(url) + 1);
-  if (parsed.is_postgres()) return parse_postgres_url(url, whole, beside);
+  if (parsed.subprotocol == database::postgres_engine.url_scheme)
+    return parse_postgres_url(url, whole, beside);
   if (parsed.subprotocol != "mysql" && parsed.subprotocol != "mariadb")
     return sql_error(format("No suitable driver found for {}", whole));
   const auto slashes = url.find("//");

@@ -9,6 +9,7 @@
 
 #include "models/connect/data/config_definition.h"
 #include "models/connect/data/error.h"
+#include "models/database/values/engine_kind.h"
 #include "sim/base/time.h"
 
 namespace logquake::connect {
@@ -26,12 +27,16 @@ struct JdbcUrl {
   std::optional<std::string> password;
   bool tiny_int_is_bit = true;  // tinyInt1isBit
   std::string search_path{};    // currentSchema
-  bool is_postgres() const { return subprotocol == "postgresql"; }
+  const database::EngineKind& engine() const {
+    const auto* named = database::engine_named(subprotocol);
+    return named != nullptr ? *named : database::mariadb_engine;
+  }
   /// "localhost:3306".
   std::string host_and_port() const;
 };
 
-bool is_postgres_url(std::string_view url);
+/// Returns MariaDB for a URL of an unknown driver.
+const database::EngineKind& engine_of_url(std::string_view url);
 
 /// Whether it is "jdbc:SUBPROTOCOL:…", which is all that the connectors look at before they ask for
 /// a driver. Errors: connect, "Not a valid JDBC URL: …".

@@ -27,9 +27,9 @@ std::vector<std::pair<std::string, DriverParameter>> driver_parameters(const Pro
   const Properties in_url =
       parameters_of(std::string_view(url).substr(std::min(query + 1, url.size())));
   std::vector<std::pair<std::string, DriverParameter>> found;
-  for (auto& each : judge_parameters(in_url, is_postgres_url(url)))
+  for (auto& each : judge_parameters(in_url, engine_of_url(url)))
     found.emplace_back("connection.url", std::move(each));
-  for (auto& each : judge_parameters(driver_properties(config), is_postgres_url(url))) {
+  for (auto& each : judge_parameters(driver_properties(config), engine_of_url(url))) {
     if (!in_url.contains(each.name)) found.emplace_back("connection." + each.name, std::move(each));
   }
   return found;
@@ -47,14 +47,14 @@ void check_driver_parameters(const Properties& config, std::vector<ConfigProblem
 }
 
 void check_dialect(const Properties& config, std::vector<ConfigProblem>& problems) {
-  const bool is_postgres = is_postgres_url(setting_in(config, "connection.url"));
+  const bool has_schemas = engine_of_url(setting_in(config, "connection.url")).has_schemas;
   if (setting_in(config, "dialect.name") ==
-      (is_postgres ? "MySqlDatabaseDialect" : "PostgreSqlDatabaseDialect"))
+      (has_schemas ? "MySqlDatabaseDialect" : "PostgreSqlDatabaseDialect"))
     problems.push_back(
         {"dialect.name",
          "Not modelled by this simulation: a dialect.name that does not match connection.url",
          "no dialect.name", true});
-  if (!is_postgres && lower_case(setting_in(config, "quote.sql.identifiers")) == "never")
+  if (!has_schemas && lower_case(setting_in(config, "quote.sql.identifiers")) == "never")
     problems.push_back({"quote.sql.identifiers",
                         "Not modelled by this simulation: quote.sql.identifiers=never on MySQL",
                         "always", true});
@@ -155,11 +155,11 @@ std::optional<Error> jdbc_source_refusal(const std::vector<ConfigProblem>& probl
 
 std::vector<IdleSetting> jdbc_source_idle_settings(const Properties& config) {
   auto idle = idle_parameters(config);
-  const bool is_postgres = is_postgres_url(setting_in(config, "connection.url"));
-  const std::string pattern = is_postgres ? "catalog.pattern" : "schema.pattern";
+  const bool has_schemas = engine_of_url(setting_in(config, "connection.url")).has_schemas;
+  const std::string pattern = has_schemas ? "catalog.pattern" : "schema.pattern";
   if (config.contains(pattern))
     idle.push_back({pattern, pattern,
-                    is_postgres ? "the driver sees only the database of the URL"
+                    has_schemas ? "the driver sees only the database of the URL"
                                 : "the driver looks at catalogs, not at schemas"});
   return idle;
 }

@@ -192,7 +192,7 @@ std::vector<ConnectorProblem> check_connector_on(const Properties& worker,
     remarks.warn(key, format("{} needs Debezium 3, so the connector runs as 3.6; set `debezium` in "
                              "[connect] to choose another version",
                              key));
-  if (is_postgres_cdc(config)) {
+  if (reads_wal(config)) {
     for (const auto& [key, notice] : postgres_cdc_notices(config)) remarks.warn(key, notice);
   }
   const auto unreachable = known.unreachable ? known.unreachable(translation.config, resolve)

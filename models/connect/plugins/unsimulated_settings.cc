@@ -59,7 +59,7 @@ bool is_unsimulated_here(const Properties& config, const std::string& name,
   if (name.starts_with("column.mask.hash.")) return true;
   if (value != "true") return false;
   if (name == "skip.messages.without.change")
-    return has("column.include.list") || has("column.exclude.list") || is_postgres_cdc(config);
+    return has("column.include.list") || has("column.exclude.list") || reads_wal(config);
   if (name == "incremental.snapshot.allow.schema.changes") return has("signal.data.collection");
   return name == "use.reduction.buffer" &&
          lower_case(setting_in(config, "insert.mode")) != "upsert";

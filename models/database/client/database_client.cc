@@ -39,7 +39,7 @@ SqlResult<DatabaseClient> DatabaseClient::connect(sim::Node& node,
   LOGQUAKE_CHECK(welcome != nullptr, "a database server answers a hello with a welcome");
   if (welcome->error) return *welcome->error;
   DatabaseClient client(std::move(*connection), settings, welcome->connection_id);
-  client.is_postgres_ = welcome->is_postgres;
+  client.engine_ = welcome->engine;
   return client;
 }
 

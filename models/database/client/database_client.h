@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "models/database/binlog/event.h"
+#include "models/database/values/engine_kind.h"
 #include "models/database/values/sql_error.h"
 #include "models/database/wire/messages.h"
 #include "models/database/wire/result_set.h"
@@ -74,7 +75,7 @@ class DatabaseClient {
   bool is_valid(Duration timeout);
   /// As the server's last answer says.
   bool in_transaction() const { return in_transaction_; }
-  bool is_postgres() const { return is_postgres_; }
+  const EngineKind& engine() const { return *engine_; }
   bool is_open() const { return connection_.is_open(); }
   /// Never blocks; an open transaction is rolled back by the server.
   void close() { connection_.close(); }
@@ -91,7 +92,7 @@ class DatabaseClient {
   sim::Connection connection_;
   Duration socket_timeout_;
   std::uint32_t connection_id_ = 0;
-  bool is_postgres_ = false;
+  const EngineKind* engine_ = &mariadb_engine;
   bool in_transaction_ = false;
 };
 

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "models/database/values/engine_kind.h"
 #include "models/database/values/sql_error.h"
 #include "models/database/wire/result_set.h"
 #include "sim/base/bytes.h"
@@ -40,7 +41,7 @@ struct ProvedHello {
 struct Welcome {
   std::uint32_t connection_id = 0;
   std::optional<SqlError> error{};
-  bool is_postgres = false;
+  const EngineKind* engine = &mariadb_engine;
   LOGQUAKE_FIELDS(connection_id, error);
 };
 

@@ -1,6 +1,7 @@
 #include "models/postgres/server/client_connection.h"
 
 #include "models/database/probes.h"
+#include "models/database/values/engine_kind.h"
 #include "models/postgres/server/descriptions.h"
 #include "models/postgres/server/extended_protocol.h"
 #include "models/postgres/server/jdbc_protocol.h"
@@ -71,7 +72,8 @@ class ClientConnection {
     instance_.engine.record(
         database::ConnectionOpened{pid, backend_.login().user, backend_.login().database});
     sim::Payload reply =
-        is_jdbc_ ? sim::Payload(database::Welcome{pid, std::nullopt, true}) : ready();
+        is_jdbc_ ? sim::Payload(database::Welcome{pid, std::nullopt, &database::postgres_engine})
+                 : ready();
     for (sim::Payload request; !(request = exchange(std::move(reply))).empty();) {
       if (!backend_.in_transaction()) state_.exported.clear();
       reply = answer(request);
@@ -244,8 +246,9 @@ std::string serve_client(Instance& instance, const std::shared_ptr<sim::Connecti
   auto login = admit_client(instance, startup);
   if (!login) {
     static_cast<void>(connection->send(
-        hello != nullptr ? sim::Payload(database::Welcome{pid, login.error(), true})
-                         : login.error()));
+        hello != nullptr
+            ? sim::Payload(database::Welcome{pid, login.error(), &database::postgres_engine})
+            : login.error()));
     return login.error().message;
   }
   login->pid = pid;

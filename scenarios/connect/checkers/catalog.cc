@@ -35,7 +35,7 @@ bool has_captures(const KafkaPlan& plan, const PlannedConnectors& connectors) {
 
 bool has_wal_captures(const KafkaPlan&, const PlannedConnectors& connectors) {
   return std::ranges::any_of(connectors.declared, [](const PlacedConnector& each) {
-    return connect::is_postgres_cdc(each.config);
+    return connect::reads_wal(each.config);
   });
 }
 
@@ -62,7 +62,7 @@ CheckerFactory watch_captures(const KafkaPlan& plan, const PlannedConnectors& co
   std::set<std::string> databases;
   for (const auto& connector : connectors.declared) {
     const auto is_it = [&](const PlannedCapture& each) {
-      return each.connector == connector.name && each.settings.is_postgres();
+      return each.connector == connector.name && each.settings.engine().has_wal;
     };
     if (std::erase_if(captures, is_it) == 0) continue;
     databases.insert(connector.database());

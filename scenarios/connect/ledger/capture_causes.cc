@@ -145,7 +145,7 @@ Outcome Capture::why_not_streamed(const std::string& key, std::size_t at, bool w
   if (!is_initial && !snapshots.empty() && mode == "initial_only")
     return {Column::removed, by_mode, Phrase("they were written after the snapshot")};
   if (change.kind == KeyChange::Kind::truncate)
-    return missed(causes::emptied_table, server.is_postgres()
+    return missed(causes::emptied_table, server.engine_kind().has_wal
                                              ? Phrase("the WAL has no row events for it")
                                              : Phrase("the binary log has no row events for it"));
   if (is_skipped_by(settings, change))

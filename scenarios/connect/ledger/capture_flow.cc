@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "models/database/values/engine_kind.h"
 #include "scenarios/common/database_users.h"
 #include "scenarios/connect/excuses.h"
 #include "scenarios/connect/ledger/query_answer.h"
@@ -36,7 +37,8 @@ Capture::Capture(const Connector& source, std::string table, const EndState& end
     reads_ = &reads->second;
   if (!source.server->is_up()) {
     trouble_ = Phrase("{} is down", source.server->name());
-  } else if (table_ == connect::own_query && source.server->is_postgres()) {
+  } else if (table_ == connect::own_query &&
+             &source.server->engine_kind() != &database::mariadb_engine) {
     trouble_ = Phrase("the result of a source's query is not computed for PostgreSQL");
   } else if (table_ == connect::own_query) {
     answer_query();
@@ -241,9 +243,10 @@ AllowedBy polling_mode_of(const Connector& source) {
 std::string first_topic_of(const Connector& source, const std::string& table) {
   const auto dot = table.find('.');
   const auto bare = table == connect::own_query ? std::string() : table.substr(dot + 1);
-  return source.cdc ? source.cdc->topic_of(table.substr(0, dot), bare)
-                    : source.placed.value("topic.prefix") +
-                          (source.placed.uses_postgres() ? bare.substr(bare.find('.') + 1) : bare);
+  return source.cdc
+             ? source.cdc->topic_of(table.substr(0, dot), bare)
+             : source.placed.value("topic.prefix") +
+                   (source.placed.engine().has_schemas ? bare.substr(bare.find('.') + 1) : bare);
 }
 
 std::set<std::string> tables_of(const Connector& source) {

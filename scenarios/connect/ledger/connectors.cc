@@ -62,8 +62,7 @@ std::string incrementing_column(const Connector& source) {
 Connectors::Connectors(const ClusterSettings& cluster, Topics& topics, Readers& readers,
                        const Databases& databases)
     : cluster_(cluster), topics_(topics), readers_(readers), databases_(databases) {
-  if (std::ranges::any_of(cluster.databases, &ClusterDatabaseServer::is_postgres))
-    wal_ = shared_wal_captures(cluster);
+  if (std::ranges::any_of(cluster.databases, has_wal)) wal_ = shared_wal_captures(cluster);
 }
 
 void Connectors::assume_servers(const Server* of_sources, const Server* of_sinks) {

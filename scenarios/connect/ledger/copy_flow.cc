@@ -50,7 +50,7 @@ bool is_comparable_after_cdc(const std::string& table, const database::Column& c
   using Kind = database::TypeKind;
   const auto kind = column.type.kind;
   if (!cdc.columns.passes(cdc.id_of(table) + "." + column.name)) return false;
-  if (cdc.is_postgres()) {
+  if (cdc.engine().has_wal) {
     constexpr auto plain = std::to_array<std::string_view>(
         {"text", "varchar", "bpchar", "json", "jsonb", "timestamptz", "float4", "float8"});
 
@@ -191,7 +191,7 @@ class Comparison {
     const auto& cdc = source_.cdc;
     if (tables_.route.kept && !tables_.route.kept->contains(column.name)) return false;
     if (!cdc) return is_dropped_by_jdbc(column.type.native_name);
-    return cdc->is_postgres() &&
+    return cdc->engine().has_wal &&
            cdc->columns.passes(cdc->id_of(capture_.table()) + "." + column.name) &&
            (column.is_generated() || !connect::wal_schema_of(column, *cdc));
   }

@@ -34,8 +34,8 @@ void call_server(ClusterSettings& cluster, const PlacedConnector& connector,
                  const connect::ConnectorLogin& login, Problems& problems) {
   auto* server = server_of(cluster, login.database);
   for (auto& each : cluster.databases) {
-    if (server != nullptr && server->is_postgres != connector.uses_postgres() &&
-        each.is_postgres != server->is_postgres &&
+    if (server != nullptr && server->engine != &connector.engine() &&
+        each.engine != server->engine &&
         server_of(cluster, login.database + "@" + each.node) != nullptr)
       server = &each;
   }

@@ -5,6 +5,7 @@
 #include "models/connect/jdbc/jdbc_url.h"
 #include "models/connect/plugins/plugin_registry.h"
 #include "models/connect/transforms/new_record_state.h"
+#include "models/database/values/engine_kind.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 
@@ -51,19 +52,19 @@ std::vector<TypedSetting> generic_sink_settings(const connect::Properties& confi
 }
 
 std::vector<TypedSetting> url_parameters(const connect::JdbcUrl& url) {
+  const bool is_pgjdbc = &url.engine() == &database::postgres_engine;
   // pgjdbc counts seconds.
-  const auto timeout = [in_seconds = url.is_postgres()](const char* name, const char* usual,
-                                                        std::optional<Duration> value) {
+  const auto timeout = [in_seconds = is_pgjdbc](const char* name, const char* usual,
+                                                std::optional<Duration> value) {
     return TypedSetting{
         .name = name,
         .type = in_seconds ? TypedSetting::Type::seconds : TypedSetting::Type::milliseconds,
         .usual = usual,
         .value = value ? std::to_string(*value / (in_seconds ? 1000ms : 1ms)) : ""};
   };
-  std::vector all{
-      timeout("socketTimeout", "0", url.socket_timeout),
-      timeout("connectTimeout", url.is_postgres() ? "10" : "30000", url.connect_timeout)};
-  if (url.is_postgres()) return all;
+  std::vector all{timeout("socketTimeout", "0", url.socket_timeout),
+                  timeout("connectTimeout", is_pgjdbc ? "10" : "30000", url.connect_timeout)};
+  if (is_pgjdbc) return all;
   all.push_back(choice_setting("tinyInt1isBit", "true", {"true", "false"}));
   all.back().value = format("{}", url.tiny_int_is_bit);
   return all;

@@ -10,6 +10,7 @@
 #include "models/connect/plugins/connector_validation.h"
 #include "models/connect/plugins/plugin_registry.h"
 #include "models/connect/transforms/transform_chain.h"
+#include "models/database/values/engine_kind.h"
 #include "scenarios/common/database_users.h"
 #include "sim/base/format.h"
 #include "sim/base/regex.h"
@@ -48,8 +49,9 @@ std::optional<std::string> PlacedConnector::routed(const std::string& topic) con
   return chain ? chain->course_of(topic).topic : std::nullopt;
 }
 
-bool PlacedConnector::uses_postgres() const {
-  return connect::is_postgres_cdc(config) || connect::is_postgres_url(value("connection.url"));
+const database::EngineKind& PlacedConnector::engine() const {
+  return connect::reads_wal(config) ? database::postgres_engine
+                                    : connect::engine_of_url(value("connection.url"));
 }
 
 void PlacedConnector::locate(const ClusterSettings& cluster) {
@@ -73,7 +75,7 @@ bool PlacedConnector::selects(const std::string& table) const {
 }
 
 std::string PlacedConnector::database() const {
-  if (auto pattern = value("catalog.pattern"); !pattern.empty() && !uses_postgres())
+  if (auto pattern = value("catalog.pattern"); !pattern.empty() && !engine().has_schemas)
     return pattern + server_suffix;
   const auto where = login();
   return where ? where->database + server_suffix : std::string();

@@ -11,6 +11,7 @@
 #include "harness/document/table_reader.h"
 #include "models/connect/api/connector_description.h"
 #include "models/connect/jdbc/jdbc_login.h"
+#include "models/database/values/engine_kind.h"
 #include "scenarios/database/plan/database_trial.h"
 #include "sim/base/properties_text.h"
 
@@ -41,7 +42,7 @@ struct PlacedConnector {
   void locate(const ClusterSettings& cluster);
   /// "shop@database-2.users" for "shop.users".
   std::string with_server(std::string table) const;
-  bool uses_postgres() const;
+  const database::EngineKind& engine() const;
   /// Of a source: whether its settings select the table "shop.users".
   bool selects(const std::string& table) const;
   /// The key's value; empty where it has none.

@@ -64,7 +64,7 @@ void plan_sinks(KafkaPlan& plan, const PlannedConnectors& connectors,
     // The longest wait is that of a snapshot query whose server has lost power.
     const auto& wal = capture.settings.postgres;
     const auto reconnect =
-        capture.settings.is_postgres()
+        capture.settings.engine().has_wal
             ? connect::postgres_lock_timeout + wal.slot_retry_delay + wal.status_interval
             : capture.settings.keep_alive;
     plan.capture_delay = std::max(plan.capture_delay, reconnect + capture.settings.restart_wait +

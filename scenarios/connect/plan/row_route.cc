@@ -7,6 +7,7 @@
 #include "models/connect/jdbc/jdbc_source_query.h"
 #include "models/connect/transforms/transform_chain.h"
 #include "models/connect/transforms/transform_settings.h"
+#include "models/database/values/engine_kind.h"
 #include "scenarios/connect/plan/placed_connector.h"
 #include "sim/base/format.h"
 #include "sim/base/phrase.h"
@@ -30,14 +31,14 @@ class Shaping {
     const PlacedConnector& connector = *carrier.connector;
     if (const auto query = connector.value("query"); !query.empty()) {
       route_.query = query;
-      if (connector.uses_postgres())
+      if (&connector.engine() != &database::mariadb_engine)
         route_.obscured =
             Phrase("the result of the query of {} is not computed for PostgreSQL", connector.name);
       if (is_volatile(query))
         route_.obscured = Phrase("the query of {} depends on the current time or on random values",
                                  connector.name);
     }
-    if (connector.uses_postgres()) {
+    if (connector.engine().has_strict_types) {
       route_.has_postgres = true;
       route_.drops_columns |= connector.is_source() && !connector.is_log_based();  // PG-JDBC-2
     }
@@ -141,7 +142,7 @@ std::vector<Carrier> pairs_on(const RowRoute& route,
   for (const auto& source : connectors) {
     if (!source.is_source() || source.is_log_based() || source.database() != table.database())
       continue;
-    if (source.uses_postgres()
+    if (source.engine().has_schemas
             ? source.value("query").empty() && !source.selects(route.from)
             : connect::filter_tables({table}, list_value(source.value("table.whitelist")),
                                      list_value(source.value("table.blacklist")))

@@ -27,7 +27,7 @@ sim::SharedView<WalCaptures> shared_wal_captures(const ClusterSettings& cluster)
 
 WalCaptures::WalCaptures(const ClusterSettings& cluster) : cluster_(cluster) {
   for (const auto& server : cluster.databases) {
-    if (!server.is_postgres) continue;
+    if (!has_wal(server)) continue;
     const auto primary = histories_.find(server.primary);
     histories_.emplace(server.node, primary == histories_.end()
                                         ? std::make_shared<WalHistory>(server.node)
@@ -90,7 +90,7 @@ void WalCaptures::on_connector_fact(const sim::TraceEvent& event) {
 }
 
 void WalCaptures::configure(const connect::ConnectorConfigured& fact) {
-  if (!connect::is_postgres_cdc(fact.config)) return;
+  if (!connect::reads_wal(fact.config)) return;
   auto settings = connect::CdcSettings::of(fact.config);
   if (!settings) return;
   const auto server = cluster_.resolve_database(settings->host_and_port);

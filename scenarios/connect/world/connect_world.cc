@@ -50,7 +50,7 @@ ConnectWorld::ConnectWorld(sim::Simulation& simulation, const KafkaPlan& plan,
     rows_.push_back(shared_rows(route).fed_by(simulation.trace()));
   for (const auto& capture : captures_of(plan, connectors)) {
     first_offsets_->add(capture.connector, capture.settings.snapshot_mode != "initial_only");
-    if (capture.settings.is_postgres()) {
+    if (capture.settings.engine().has_wal) {
       wal_connectors_.push_back(capture.connector);
     } else {
       captures_.push_back(shared_changes(capture).fed_by(simulation.trace()));

@@ -38,7 +38,7 @@ template <CheckerFactory (*factory)()>
 CheckerFactory for_mariadb(const KafkaPlan& plan) {
   std::set<std::string, std::less<>> hidden;
   for (const auto& server : plan.cluster.databases) {
-    if (server.is_postgres) hidden.insert(server.node);
+    if (has_wal(server)) hidden.insert(server.node);
   }
   if (hidden.empty()) return factory();
   return {factory().name,
@@ -46,7 +46,7 @@ CheckerFactory for_mariadb(const KafkaPlan& plan) {
 }
 
 bool has_mariadb(const KafkaPlan& plan) {
-  return !std::ranges::all_of(plan.cluster.databases, &ClusterDatabaseServer::is_postgres);
+  return !std::ranges::all_of(plan.cluster.databases, has_wal);
 }
 bool has_replicas(const KafkaPlan& plan) { return plan.has_replicas; }
 bool has_binary_logs(const KafkaPlan& plan) {
@@ -93,7 +93,7 @@ std::vector<KeyChoice> table_key() {
 
 CheckerFactory on_primary(CheckerFactory checker, const std::string& table, KafkaPlan& plan) {
   const auto* server = server_of(plan.cluster, table.substr(0, table.find('.')));
-  if (!plan.has_replicas || server == nullptr || server->is_postgres) return checker;
+  if (!plan.has_replicas || server == nullptr || server->engine->has_standbys) return checker;
   return on_server(std::move(checker), table, server->node);
 }
 

@@ -166,8 +166,9 @@ void Server::on_definition(const sim::TraceEvent& event) {
     auto& table = tables_[emptied->table];
     table.was_emptied = table.was_emptied || !table.keys.empty();
     table.last_emptied = event.id;
-    const auto commit =
-        last_commit_ + (is_postgres() || observed_ ? 1 : 0);  // there DDL is part of a commit
+    const auto commit = last_commit_ + (engine_kind().has_strict_transactions || observed_
+                                            ? 1
+                                            : 0);  // there DDL is part of a commit
     for (auto& [key, row] : table.keys) {
       if (!row.changes.empty() && !row.changes.back().removes())
         row.changes.push_back({KeyChange::Kind::truncate, commit, 1, event.id, event.at});

@@ -11,6 +11,7 @@
 
 #include "models/database/binlog/binary_log.h"
 #include "models/database/facts.h"
+#include "models/database/values/engine_kind.h"
 #include "models/database/values/schema.h"
 #include "scenarios/common/disk_damage.h"
 #include "scenarios/common/outcome.h"
@@ -85,7 +86,9 @@ class Server {
   void lose_disk(sim::EventId fact);
 
   const std::string& name() const { return name_; }
-  bool is_postgres() const { return postgres_ != nullptr; }
+  const database::EngineKind& engine_kind() const {
+    return postgres_ != nullptr ? database::postgres_engine : database::mariadb_engine;
+  }
   bool is_up() const;
   /// Null for a model.
   const ObservedDatabase* observed() const { return observed_.get(); }

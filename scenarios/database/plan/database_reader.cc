@@ -4,6 +4,7 @@
 
 #include "harness/scenario/real_databases.h"
 #include "models/database/server/my_cnf.h"
+#include "models/database/values/engine_kind.h"
 #include "scenarios/common/settings_text.h"
 #include "scenarios/database/plan/postgres_reader.h"
 #include "sim/base/format.h"
@@ -13,7 +14,7 @@ namespace {
 
 void read_server_settings(TableReader& table, ClusterDatabaseServer& server) {
   const auto my_cnf = table.placed_text("my_cnf");
-  if (my_cnf.text.empty() || server.is_postgres) return;
+  if (my_cnf.text.empty() || server.engine != &database::mariadb_engine) return;
   if (!server.my_cnf.empty()) {
     table.fail(
         "my_cnf",
@@ -86,15 +87,16 @@ void read_databases(TableReader& root, KafkaPlan& plan, DatabaseUsers& users,
     const auto user = table.text("user", server->user);
     const auto password = table.text("password", server->password);
     // The connectors may bring the password of POSTGRES_USER.
-    const bool is_owner = server->is_postgres && user == server->user;
+    const bool is_owner = server->engine->has_standbys && user == server->user;
     if ((table.has("user") && !is_owner) || table.has("password"))
       users.admit(*server, user, password);
     if (table.boolean("trust", false)) users.admit(*server, "*", "");
     const auto sql = table.placed_text("sql");
     // Two MariaDB servers cannot share a name, because their checkers go by it.
     const auto* namesake = server_of(plan.cluster, name);
-    const bool is_new = namesake == nullptr || ((server->is_postgres || namesake->is_postgres) &&
-                                                !trial.has_database(format("{}@{}", name, node)));
+    const bool is_new =
+        namesake == nullptr || ((server->engine->has_schemas || namesake->engine->has_schemas) &&
+                                !trial.has_database(format("{}@{}", name, node)));
     if (!is_new && sql.text.empty() &&
         trial.is_made_by_a_script(database_key(plan.cluster, node, name)))
       continue;
@@ -117,7 +119,7 @@ void read_databases(TableReader& root, KafkaPlan& plan, DatabaseUsers& users,
                        format("{}.sql: {}", table.path(), notice->message));
       // MariaDB's are empty and first, so that the script finds them as it expects.
       for (const auto& other : trial.made_by_the_last_script())
-        server->databases.insert(server->databases.end() - (server->is_postgres ? 0 : 1),
+        server->databases.insert(server->databases.end() - (server->engine->has_schemas ? 0 : 1),
                                  {other, {}});
     }
   }
@@ -127,7 +129,8 @@ void read_databases(TableReader& root, KafkaPlan& plan, DatabaseUsers& users,
   for (auto& server : servers) {
     for (const auto& account : trial.accounts(server.node)) {
       users.note(server.node, account.user, account.password);
-      if (server.is_postgres && account.user == server.user) server.password = account.password;
+      if (server.engine->has_standbys && account.user == server.user)
+        server.password = account.password;
     }
   }
 }

@@ -6,6 +6,7 @@
 #include "models/database/server/server.h"
 #include "models/database/sql/parser.h"
 #include "models/database/storage/engine.h"
+#include "models/database/values/engine_kind.h"
 #include "models/postgres/sql/lexer.h"
 #include "scenarios/common/database_users.h"
 #include "scenarios/common/rhythm.h"
@@ -92,7 +93,7 @@ void DatabaseTrial::add_server(const std::string& node, database::EngineSettings
 
 void DatabaseTrial::add_server(const ClusterDatabaseServer& server,
                                const PostgresSupport* postgres) {
-  if (!server.is_postgres)
+  if (server.engine == &database::mariadb_engine)
     return add_server(server.node, engine_settings_of(server_settings_of(server)));
   servers_[server.node] = postgres != nullptr ? postgres->trial(server) : nullptr;
 }
@@ -164,9 +165,9 @@ bool DatabaseTrial::has_database(const std::string& database) const {
   return nodes_.contains(database);
 }
 
-bool DatabaseTrial::is_postgres(const std::string& database) const {
+const database::EngineKind& DatabaseTrial::engine(const std::string& database) const {
   auto* server = host_of(database);
-  return server != nullptr && server->is_postgres();
+  return server != nullptr ? server->engine() : database::mariadb_engine;
 }
 
 const database::TableSchema* DatabaseTrial::schema(const std::string& database,
@@ -243,10 +244,11 @@ TrialServer* DatabaseTrial::host_of(const std::string& database) const {
   return server_on(node->second);
 }
 
-std::optional<RefusedStatement> syntax_error(std::string_view statement, bool is_postgres,
+std::optional<RefusedStatement> syntax_error(std::string_view statement,
+                                             const database::EngineKind& engine,
                                              const PostgresSupport* postgres) {
   database::SqlStatus status;
-  if (is_postgres) {
+  if (&engine == &database::postgres_engine) {
     if (postgres != nullptr)
       status = postgres->check_syntax(statement.substr(0, copy_data_offset(statement)));
   } else if (const auto parsed = database::parse_statement(statement); !parsed) {

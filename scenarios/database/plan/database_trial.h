@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "models/database/values/engine_kind.h"
 #include "models/database/values/sql_error.h"
 
 namespace logquake {
@@ -107,7 +108,7 @@ class DatabaseTrial {
                    const std::string& column) const;
   /// Null where there is no such table. Valid until the next call of create() or run().
   const database::TableSchema* schema(const std::string& database, const std::string& table) const;
-  bool is_postgres(const std::string& database) const;
+  const database::EngineKind& engine(const std::string& database) const;
   /// A PostgreSQL server's setting, after the ALTER SYSTEM of its scripts.
   std::string setting(const std::string& node, const std::string& name) const;
 
@@ -128,7 +129,8 @@ class DatabaseTrial {
 
 /// A statement's syntax error in that dialect, or its refusal as not modelled. Without `postgres`,
 /// PostgreSQL's are not checked.
-std::optional<RefusedStatement> syntax_error(std::string_view statement, bool is_postgres,
+std::optional<RefusedStatement> syntax_error(std::string_view statement,
+                                             const database::EngineKind& engine,
                                              const PostgresSupport* postgres);
 
 /// Whether the statement can never work on these tables, whatever the rows: an unknown table or

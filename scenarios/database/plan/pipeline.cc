@@ -68,11 +68,11 @@ std::vector<TypedSetting> mariadb_settings(const std::string& my_cnf) {
 void describe_databases(const KafkaPlan& plan, Pipeline& pipeline) {
   for (const auto& workload : plan.sql) pipeline.add(sql_link(workload, plan.cluster, pipeline));
   for (const auto& server : plan.cluster.databases) {
-    if (!server.is_postgres && plan.option_tables.contains(server.node))
+    if (!has_wal(server) && plan.option_tables.contains(server.node))
       pipeline.hosts.insert(
           {"server " + (server.primary.empty() ? server.node : server.primary),
            {{{plan.option_tables.at(server.node), "my_cnf"}}, mariadb_settings(server.my_cnf)}});
-    if (!server.primary.empty() || server.is_postgres) continue;
+    if (!server.primary.empty() || has_wal(server)) continue;
     const auto options = server_settings_of({.my_cnf = server.my_cnf});
     Store described{"server " + server.node};
     const auto add = [&](const char* name, std::int64_t value) {

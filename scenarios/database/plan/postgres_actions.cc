@@ -7,7 +7,7 @@ namespace logquake::scenario {
 
 std::string failover_problem(const ClusterSettings& cluster, std::string_view server) {
   for (const auto& each : cluster.databases) {
-    if (each.is_postgres && !each.primary.empty() &&
+    if (each.engine->has_standbys && !each.primary.empty() &&
         (each.node == server || each.primary == server))
       return {};
   }
@@ -17,7 +17,7 @@ std::string failover_problem(const ClusterSettings& cluster, std::string_view se
 
 std::string stop_postgres_problem(const ClusterSettings& cluster, std::string_view server) {
   const auto* found = server_named(cluster, std::string(server));
-  if (found != nullptr && found->is_postgres) return {};
+  if (found != nullptr && has_wal(*found)) return {};
   return format("expected a PostgreSQL `server`, found \"{}\"", server);
 }
 

@@ -1,5 +1,6 @@
 #include "scenarios/database/plan/postgres_reader.h"
 
+#include "models/database/values/engine_kind.h"
 #include "scenarios/common/database_users.h"
 #include "scenarios/common/settings_text.h"
 #include "scenarios/database/plan/postgres_support.h"
@@ -24,21 +25,21 @@ std::int64_t disk_size_in(const std::string& text) {
 
 void read_engine(TableReader& table, ClusterDatabaseServer& server, const KafkaPlan& plan,
                  bool is_first) {
-  const auto engine = lower_case(table.text("engine", server.is_postgres ? "postgres" : "mariadb"));
-  const bool is_postgres = engine == "postgres" || engine == "postgresql";
-  if (!is_postgres && engine != "mariadb" && engine != "mysql") {
+  const auto* engine =
+      database::engine_named(lower_case(table.text("engine", std::string(server.engine->name))));
+  if (engine == nullptr) {
     table.fail_expected("engine", R"("mariadb" or "postgres")");
-  } else if (!is_first && is_postgres != server.is_postgres) {
+  } else if (!is_first && engine != server.engine) {
     table.fail(
         "engine",
         format("{} has another engine in an earlier [[database]]: expected a different `server`",
                server.node));
-  } else if (is_first && is_postgres) {
+  } else if (is_first && engine == &database::postgres_engine) {
     if (plan.postgres == nullptr)
       table.fail("engine", R"(this kit has no PostgreSQL: expected "mariadb")");
-    server.is_postgres = true;
-    server.port = postgres_port;
-    server.user = table.text("user", "postgres");
+    server.engine = engine;
+    server.port = engine->port;
+    server.user = table.text("user", std::string(engine->admin_user));
   }
   server.postgres_version =
       static_cast<int>(table.integer("version", server.postgres_version, 10, 18));
@@ -49,7 +50,7 @@ void read_postgres_keys(TableReader& table, ClusterDatabaseServer& server, const
                         bool is_real) {
   const auto conf = table.placed_text("postgresql_conf");
   const auto size = table.optional_text("disk_size");
-  if (!server.is_postgres) {
+  if (server.engine != &database::postgres_engine) {
     for (const auto* key : {"postgresql_conf", "disk_size", "version", "decoderbufs"}) {
       if (table.has(key))
         table.fail(key,
@@ -79,7 +80,7 @@ void read_standby(TableReader& table, ClusterDatabaseServer& standby, const Kafk
   if (!primary.primary.empty())
     table.fail("of",
                format("cascading standbys are not modelled: expected \"{}\"", primary.primary));
-  standby.is_postgres = true;
+  standby.engine = primary.engine;
   standby.port = primary.port;
   standby.user = primary.user;
   standby.password = primary.password;

@@ -19,8 +19,6 @@ class TrialServer;
 struct KafkaPlan;
 struct Pipeline;
 
-inline constexpr std::uint16_t postgres_port = 5432;
-
 struct PostgresSupport {
   /// What the server makes of its postgresql.conf.
   SettingsReport (*check_conf)(const ClusterDatabaseServer& server);

@@ -36,7 +36,8 @@ void judge_replica(TableReader& table, const ClusterDatabaseServer& replica,
                                 settings.character_set, primary->node, own.character_set));
   for (const auto& other : servers) {
     const bool is_kin = other.node == replica.primary || !other.primary.empty();
-    if (is_kin && !other.is_postgres && server_settings_of(other).server_id == own.server_id)
+    if (is_kin && !other.engine->has_standbys &&
+        server_settings_of(other).server_id == own.server_id)
       table.fail("my_cnf", format("{} has server_id={} too", other.node, own.server_id));
   }
 }
@@ -52,7 +53,7 @@ void read_replicas(TableReader& root, KafkaPlan& plan) {
     replica.primary = table.text("of", "database-1");
     replica.delay = table.duration("delay", Duration{});
     if (const auto* primary = server_named(plan.cluster, replica.primary);
-        primary != nullptr && primary->is_postgres) {
+        primary != nullptr && primary->engine->has_standbys) {
       read_standby(table, replica, plan);
       plan.option_tables[replica.node] = table.path();
       plan.replica_delay += replica.delay + 2min;  // wal_receiver_timeout and wal_sender_timeout

@@ -3,6 +3,7 @@
 
 #include <functional>
 
+#include "models/database/values/engine_kind.h"
 #include "models/database/values/schema.h"
 #include "scenarios/database/plan/database_trial.h"
 
@@ -29,7 +30,7 @@ class TrialServer {
                                               const std::string& table) = 0;
   virtual bool has_rows(const std::string& database, const std::string& table) = 0;
   virtual bool is_view(const std::string& database, const std::string& name) = 0;
-  virtual bool is_postgres() const { return false; }
+  virtual const database::EngineKind& engine() const { return database::mariadb_engine; }
   virtual std::string setting(const std::string& /*name*/) { return {}; }
 };
 

@@ -6,6 +6,7 @@
 
 #include "harness/document/table_reader.h"
 #include "harness/scenario/real_databases.h"
+#include "models/database/values/engine_kind.h"
 #include "scenarios/common/rhythm.h"
 #include "scenarios/database/workloads/sql_workload.h"
 #include "sim/base/format.h"
@@ -30,13 +31,12 @@ struct Load {
 
 /// The statements of a [[workload]], but for those whose syntax is wrong: that has been told.
 std::vector<Statement> statements_of(const Value& table, const std::string& path,
-                                     const std::string& database, bool is_postgres,
-                                     const KafkaPlan& plan) {
+                                     const std::string& database,
+                                     const database::EngineKind& engine, const KafkaPlan& plan) {
   std::vector<Statement> statements;
   const auto add = [&](const Value& statement, std::string_view key) {
-    const bool is_sound =
-        statement.is(Value::Kind::text) &&
-        !syntax_error(statement_of(statement.text(), 1), is_postgres, plan.postgres);
+    const bool is_sound = statement.is(Value::Kind::text) &&
+                          !syntax_error(statement_of(statement.text(), 1), engine, plan.postgres);
     if (is_sound) statements.push_back({&statement, format("{}.{}", path, key), database, {}});
   };
   if (const auto* one = table.find("statement"); one != nullptr) add(*one, "statement");
@@ -70,7 +70,7 @@ std::vector<Load> loads_of(const KafkaPlan& plan, const Value& document,
                        .statements = {},
                        .rounds = workload.count == 0 ? rounds : std::min(rounds, workload.count)},
               .statements = statements_of(table, format("workload.{}", at), database,
-                                          databases.is_postgres(database), plan),
+                                          databases.engine(database), plan),
               .after = workload.after};
     for (auto& statement : load.statements) {
       auto& text = statement.text = statement.value->text();
@@ -103,7 +103,7 @@ std::string name_meant(const database::SqlError& error, const std::string& datab
       for (auto& column : databases.columns(database, table)) known.push_back(std::move(column));
     }
   }
-  const char quote = databases.is_postgres(database) ? '"' : '\'';
+  const char quote = databases.engine(database).quote_in_errors;
   const auto open = error.message.find(quote);
   const auto close = error.message.find(quote, open + 1);
   if (known.empty() || close == std::string::npos) return {};

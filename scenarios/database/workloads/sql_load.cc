@@ -3,6 +3,7 @@
 
 #include "models/database/execution/script.h"
 #include "models/database/sql/parser.h"
+#include "models/database/values/engine_kind.h"
 #include "scenarios/common/key_choices.h"
 #include "scenarios/common/limits.h"
 #include "scenarios/database/plan/ignored_variables.h"
@@ -42,13 +43,14 @@ std::vector<KeyChoice> sql_keys() {
 }
 
 // A statement must at least parse.
-void check_syntax(const PlacedText& statement, const std::string& path, bool is_postgres,
-                  const KafkaPlan& plan, Problems& problems) {
-  if (!is_postgres) note_ignored_variables(statement.text, problems);
-  const auto refused = syntax_error(statement_of(statement.text, 1), is_postgres, plan.postgres);
+void check_syntax(const PlacedText& statement, const std::string& path,
+                  const database::EngineKind& engine, const KafkaPlan& plan, Problems& problems) {
+  const bool is_mariadb = &engine == &database::mariadb_engine;
+  if (is_mariadb) note_ignored_variables(statement.text, problems);
+  const auto refused = syntax_error(statement_of(statement.text, 1), engine, plan.postgres);
   if (!refused) return;
   const auto& error = refused->error;
-  const bool is_several = !is_postgres && database::split_script(statement.text).size() > 1;
+  const bool is_several = is_mariadb && database::split_script(statement.text).size() > 1;
   const auto offset =
       error.line > 0 ? statement.offset_of(error.line, error.column) : refused->offset;
   const auto rest =
@@ -63,7 +65,7 @@ void check_syntax(const PlacedText& statement, const std::string& path, bool is_
 }
 
 // `statement = "..."` or `statements = ["...", "..."]`.
-std::vector<std::string> statements_in(TableReader& parameters, bool is_postgres,
+std::vector<std::string> statements_in(TableReader& parameters, const database::EngineKind& engine,
                                        const KafkaPlan& plan, bool parses) {
   std::vector<std::string> statements;
   const auto path = [&parameters](std::string_view key) {
@@ -74,7 +76,7 @@ std::vector<std::string> statements_in(TableReader& parameters, bool is_postgres
       if (!element.is(Value::Kind::text)) continue;
       statements.push_back(element.text());
       if (parses)
-        check_syntax(placed(element), path("statements"), is_postgres, plan, parameters.problems());
+        check_syntax(placed(element), path("statements"), engine, plan, parameters.problems());
     }
     if (!list->is(Value::Kind::list) || statements.size() != list->elements().size() ||
         statements.empty()) {
@@ -84,7 +86,7 @@ std::vector<std::string> statements_in(TableReader& parameters, bool is_postgres
   }
   statements.push_back(parameters.required_text("statement"));
   if (parses && !statements.front().empty())
-    check_syntax(parameters.placed_text("statement"), path("statement"), is_postgres, plan,
+    check_syntax(parameters.placed_text("statement"), path("statement"), engine, plan,
                  parameters.problems());
   return statements;
 }
@@ -120,7 +122,7 @@ void read_sql(TableReader& parameters, KafkaPlan& plan, DatabaseUsers& users) {
                            suggestion(connection.database, names)));
   }
   // A standby has its primary's roles.
-  if (server != nullptr && server->is_postgres && !server->primary.empty())
+  if (server != nullptr && server->engine->has_standbys && !server->primary.empty())
     server = server_of(plan.cluster, database_key(plan.cluster, server->node, connection.database));
   connection.user = parameters.text("user", server == nullptr ? nobody.user : server->user);
   const auto password = parameters.optional_text("password");
@@ -133,8 +135,8 @@ void read_sql(TableReader& parameters, KafkaPlan& plan, DatabaseUsers& users) {
   workload.count = parameters.integer("count", 0, 0, most_rounds);
   workload.think = parameters.duration("think", workload.think);
   connection.socket_timeout = parameters.duration("socket_timeout", connection.socket_timeout, 1ms);
-  workload.statements =
-      statements_in(parameters, server != nullptr && server->is_postgres, plan, parses);
+  workload.statements = statements_in(
+      parameters, server != nullptr ? *server->engine : database::mariadb_engine, plan, parses);
   workload.copy_rows = parameters.integer("copy_rows", 0, 0, most_copy_rows);
   const auto has_data = [](const auto& text) { return copy_data_offset(text) < text.size(); };
   if (workload.copy_rows > 0 && std::ranges::none_of(workload.statements, has_data))

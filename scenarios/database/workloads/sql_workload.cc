@@ -86,7 +86,7 @@ bool execute(sim::Node& node, const SqlWorkload& workload, const std::string& st
       progress.writes.failed(began, node.simulation().now());
     }
     if (result) {
-      if (!client->is_postgres())
+      if (!client->engine().has_wal)
         report_commit(node, workload, statement, *result, uncommitted_rows);
       return true;
     }
@@ -140,7 +140,8 @@ sim::Program sql_client(SqlWorkload workload, std::shared_ptr<Progress> progress
         progress->count(text, executed);
         if (!executed && turns.task()) turns.task()->note_error(progress->trouble);
         if (in_block && !client) break;
-        in_block = client && client->is_postgres() && is_in_block(text, in_block);
+        in_block =
+            client && client->engine().has_strict_transactions && is_in_block(text, in_block);
       }
       turns.end_round();
     }

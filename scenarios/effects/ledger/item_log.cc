@@ -194,7 +194,7 @@ void ItemLog::on_store_read(const std::string& node, StoreKind kind,
 void ItemLog::read_tables(Items& items, Observation& observation) const {
   const bool is_first = items.empty();
   for (const auto& [node, server] : ledger_->databases().servers()) {
-    if (server.is_postgres()) add_once(observation.postgres_servers, node);
+    if (server.engine_kind().has_schemas) add_once(observation.postgres_servers, node);
     for (const auto& table :
          server.is_replica() ? std::vector<std::string>() : server.table_names()) {
       const auto contents = server.contents(table);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "models/connect/registry/schema_registry.h"
+#include "models/database/values/engine_kind.h"
 #include "scenarios/common/nodes.h"
 #include "scenarios/user_programs/workloads/start_up_facts.h"
 #include "sim/base/ascii.h"
@@ -22,17 +23,18 @@ std::string as_part_of_url(const std::string& text) {
 
 void add_database_variables(const Door& door, Fields& variables) {
   auto details = door.details;
-  const bool is_postgres = details["engine"] == "postgres";
+  const auto* named = database::engine_named(details["engine"]);
+  const auto& engine = named != nullptr ? *named : database::mariadb_engine;
   const auto& host = door.inside.host;
   const auto port = std::to_string(door.inside.port);
   const auto& user = details["user"];
   const auto& password = details["password"];
   const auto& name = details["database"];
   variables.emplace("DATABASE_URL",
-                    format("{}://{}{}{}@{}:{}/{}", is_postgres ? "postgresql" : "mysql",
-                           as_part_of_url(user), password.empty() ? "" : ":",
-                           as_part_of_url(password), host, port, as_part_of_url(name)));
-  if (is_postgres) {
+                    format("{}://{}{}{}@{}:{}/{}", engine.url_scheme, as_part_of_url(user),
+                           password.empty() ? "" : ":", as_part_of_url(password), host, port,
+                           as_part_of_url(name)));
+  if (&engine == &database::postgres_engine) {
     // The simulated server may ask for a password where it takes any.
     variables.insert({{"PGHOST", host},
                       {"PGPORT", port},

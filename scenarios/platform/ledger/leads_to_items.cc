@@ -118,7 +118,8 @@ LeadsToItems table_items(const LeadsTo::End& end, bool is_input, const LeadsToSo
   const auto plain = without_server(end.name);
   const auto* host = server_of(sources.cluster, end.name.substr(0, end.name.find('.')));
   for (const auto& [name, server] : sources.databases.servers()) {
-    if (host != nullptr && (host->is_postgres || server.is_postgres()) && host->node != name)
+    if (host != nullptr && (host->engine->has_schemas || server.engine_kind().has_schemas) &&
+        host->node != name)
       continue;
     const auto table = server.is_replica() ? std::nullopt : server.contents(plain);
     if (!server.is_up() && contains(server.table_names(), plain)) down = Phrase("{} is down", name);

@@ -140,7 +140,7 @@ Ledger::Ledger(sim::Simulation& simulation, const KafkaPlan& plan,
   const bool keeps_history =
       plan.cluster.connect_workers > 0 || plan.has_replicas || may_have_leads_to(plan);
   for (const auto& server : plan.cluster.databases) {
-    if (server.is_postgres) {
+    if (has_wal(server)) {
       databases_.add_postgres(server.node, server.primary, keeps_history);
     } else {
       databases_.add(server.node, keeps_history);

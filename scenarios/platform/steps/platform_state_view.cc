@@ -28,7 +28,7 @@ class PlatformStateView : public StateView {
         cluster_(sim::SharedView<ClusterView>().fed_by(simulation.trace())),
         history_(sim::SharedView<CleanHistory>().fed_by(simulation.trace())) {
     for (const auto& server : plan.cluster.databases) {
-      if (server.is_postgres) {
+      if (has_wal(server)) {
         databases_.add_postgres(server.node, server.primary, false);
       } else {
         databases_.add(server.node, false);

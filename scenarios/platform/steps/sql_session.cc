@@ -17,7 +17,7 @@ void SqlSession::run(sim::Node& node, const database::ConnectionSettings& server
     if (!connected) return task.note_error(to_string(connected.error()));
     client_.emplace(std::move(*connected));
   }
-  for (const auto statement : statements_in(*task.step.text, client_->is_postgres())) {
+  for (const auto statement : statements_in(*task.step.text, client_->engine())) {
     const auto answer = client_->execute(statement);
     note_changes(statement, answer);
     if (answer) {
@@ -42,7 +42,8 @@ void SqlSession::note_changes(std::string_view statement,
   const auto words = lower_case(trimmed_value(statement));
   has_open_change_ |= answer && answer->affected_rows > 0 &&
                       (!answer->has_columns() || words.find("returning") != std::string::npos);
-  if (!answer && (client_->is_postgres() || !client_->is_open())) has_open_change_ = false;
+  if (!answer && (client_->engine().has_strict_transactions || !client_->is_open()))
+    has_open_change_ = false;
   if (client_->in_transaction()) return;
   has_committed_change_ |= std::exchange(has_open_change_, false) && answer &&
                            !words.starts_with("rollback") && !words.starts_with("abort");

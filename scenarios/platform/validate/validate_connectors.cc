@@ -50,7 +50,7 @@ class ConnectorValidation : Validation {
     validate_connector_login(*this, connector);
     check_worker_headers(connector);
     const auto database = connector.database();
-    if (connector.is_log_based() && connector.uses_postgres())
+    if (connector.is_log_based() && connector.engine().has_wal)
       return check_wal_source(connector, database);
     if (database.empty() || databases.is_broken(database)) return;
     if (connector.is_log_based()) return check_included_tables(connector);
@@ -73,7 +73,7 @@ class ConnectorValidation : Validation {
                                    suggestion(database, database_names())));
     check_included_tables(connector);
     const auto* server = server_of(plan.cluster, database);
-    if (server == nullptr || !server->is_postgres ||
+    if (server == nullptr || !has_wal(*server) ||
         connector.value("snapshot.mode") == "initial_only")
       return;
     if (const auto level = databases.setting(server->node, "wal_level"); level != "logical")
@@ -95,13 +95,13 @@ class ConnectorValidation : Validation {
   /// MariaDB database, because the list may misspell the database too.
   std::vector<std::string> capturable_tables(const PlacedConnector& connector) const {
     std::vector<std::string> names;
-    if (connector.uses_postgres()) {
+    if (connector.engine().has_schemas) {
       for (const auto& table : databases.tables(connector.database()))
         names.push_back(table.find('.') == std::string::npos ? "public." + table : table);
       return names;
     }
     for (const auto& server : plan.cluster.databases) {
-      if (server.is_postgres) continue;
+      if (server.engine->has_schemas) continue;
       for (const auto& each : server.databases) {
         for (const auto& table : databases.tables(each.name + "@" + server.node))
           names.push_back(each.name + "." + table);
@@ -185,7 +185,7 @@ class ConnectorValidation : Validation {
       return databases.run({database, {text}}).front().error;
     };
     auto bounded = connect::own_query_text({}, bounds, {});
-    if (connector.uses_postgres() && !bounded.empty()) bounded = " WHERE true";
+    if (connector.engine().has_strict_types && !bounded.empty()) bounded = " WHERE true";
     std::ranges::replace(bounded, '?', '0');
     if (const auto alone = refusal(connector.value("query")); !alone) {
       connector.fail(problems, "query", to_string(alone.error()));

@@ -3,6 +3,7 @@
 #include <string>
 
 #include "models/connect/jdbc/jdbc_login.h"
+#include "models/database/values/engine_kind.h"
 #include "scenarios/common/database_users.h"
 #include "scenarios/platform/validate/validation.h"
 #include "sim/base/format.h"
@@ -18,7 +19,7 @@ std::string login_error(const Validation& validation, const sim::Address& where,
   };
   // A standby has its primary's roles.
   const auto* asked = server_named(validation.plan.cluster, where.host);
-  const auto& host = asked != nullptr && asked->is_postgres && !asked->primary.empty()
+  const auto& host = asked != nullptr && asked->engine->has_standbys && !asked->primary.empty()
                          ? asked->primary
                          : where.host;
   for (const auto& server : validation.plan.cluster.databases) {
@@ -27,7 +28,7 @@ std::string login_error(const Validation& validation, const sim::Address& where,
         std::any_of(server.accounts.begin(), server.accounts.end(), is_meant) ||
         std::any_of(made.begin(), made.end(), is_meant))
       continue;
-    if (server.is_postgres)
+    if (server.engine == &database::postgres_engine)
       return format(
           "password authentication failed for user \"{}\"; expected the password that {} has for "
           "this user",
@@ -47,14 +48,11 @@ void validate_connector_login(const Validation& validation, const PlacedConnecto
   if (!login) return;
   const auto where = Cluster(validation.plan.cluster).resolve_database(login->host_and_port);
   if (!where) return;
-  const bool wants_postgres =
-      connector.value("connector.class").find("Postgres") != std::string::npos ||
-      connector.value("connection.url").find("jdbc:postgresql:") != std::string::npos;
-  if (wants_postgres != server_named(validation.plan.cluster, where->host)->is_postgres) {
+  if (&connector.engine() != server_named(validation.plan.cluster, where->host)->engine) {
     return connector.fail(validation.problems, connector.description().host_setting,
                           format("{} has another engine than this connector is for: expected "
                                  "engine = \"{}\" in its [[database]]",
-                                 where->host, wants_postgres ? "postgres" : "mariadb"));
+                                 where->host, connector.engine().name));
   }
   const auto refusal = login_error(validation, *where, login->user, login->password);
   const auto& described = connector.description();

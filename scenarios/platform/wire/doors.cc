@@ -4,6 +4,7 @@
 
 #include "harness/run/replay_command.h"
 #include "models/connect/registry/schema_registry.h"
+#include "models/database/values/engine_kind.h"
 #include "scenarios/common/interpreters.h"
 #include "scenarios/database/plan/postgres_support.h"
 #include "scenarios/kafka/wire/kafka_protocol.h"
@@ -47,7 +48,7 @@ std::vector<Door> doors_of(const KafkaPlan& plan) {
   for (const auto& node : cluster.zookeeper_nodes()) doors.push_back(zookeeper_door({node, 2181}));
   for (const auto& server : cluster.settings().databases) {
     const auto database = server.databases.empty() ? "" : server.databases.front().name;
-    if (server.is_postgres) {
+    if (server.engine == &database::postgres_engine) {
       if (plan.postgres == nullptr) continue;
       const auto* primary = find_door(doors, server.primary);
       doors.push_back(plan.postgres->door(

@@ -14,6 +14,7 @@
 #include "models/database/client/database_client.h"
 #include "models/database/execution/script.h"
 #include "models/database/sql/parser.h"
+#include "models/database/values/engine_kind.h"
 #include "models/postgres/sql/lexer.h"
 #include "models/protocol/controller_ids.h"
 #include "models/zookeeper/client/zookeeper_client.h"
@@ -198,12 +199,12 @@ std::string run_sql(sim::Node& node, const database::ConnectionSettings& server,
                     const std::string& script) {
   auto client = database::DatabaseClient::connect(node, server);
   if (!client) return to_string(client.error());
-  for (const auto statement : statements_in(script, client->is_postgres())) {
+  for (const auto statement : statements_in(script, client->engine())) {
     const auto answer = client->execute(statement);
     if (!answer) return to_string(answer.error());
     if (answer->has_columns())
       node.record(
-          CommandRan{(client->is_postgres() ? "psql -h " : "mariadb -h ") + server.address.host,
+          CommandRan{format("{} -h {}", client->engine().client_program, server.address.host),
                      database::printed(answer)});
   }
   return "done";
@@ -213,7 +214,7 @@ Status begin_sql(const Operations& on, std::string_view name, const std::string&
   const auto server = server_for_sql(on.plan, argument);
   if (!server) return server.error();
   auto login = as_operator(**server);
-  if ((*server)->is_postgres) {  // a session belongs to one database
+  if ((*server)->engine->has_schemas) {  // a session belongs to one database
     const auto* primary = server_named(on.plan.cluster, (*server)->primary);
     const auto target = argument.substr(0, argument.find(':'));
     login.database = target == (*server)->node
@@ -387,9 +388,10 @@ std::optional<database::ConnectionSettings> connection_to(const KafkaPlan& plan,
   return std::nullopt;
 }
 
-std::vector<std::string_view> statements_in(std::string_view script, bool is_postgres) {
+std::vector<std::string_view> statements_in(std::string_view script,
+                                            const database::EngineKind& engine) {
   std::vector<std::string_view> statements;
-  if (!is_postgres) {
+  if (&engine == &database::mariadb_engine) {
     for (const auto& part : database::split_script(script)) statements.push_back(part.sql);
     return statements;
   }
@@ -407,7 +409,7 @@ Result<const ClusterDatabaseServer*> server_for_sql(const KafkaPlan& plan,
   const auto colon = argument.find(':');
   const auto* server = server_named(plan.cluster, argument.substr(0, colon));
   const auto* host = server_of(plan.cluster, argument.substr(0, colon));
-  if (server == nullptr && host != nullptr && host->is_postgres) server = host;
+  if (server == nullptr && host != nullptr && host->engine->has_schemas) server = host;
   if (colon == std::string::npos || server == nullptr) {
     return Error{ErrorCode::not_found,
                  format("expected \"SERVER: statements\" with a database server of this scenario, "
@@ -415,8 +417,8 @@ Result<const ClusterDatabaseServer*> server_for_sql(const KafkaPlan& plan,
                         argument.substr(0, colon))};
   }
   for (const auto statement :
-       statements_in(std::string_view(argument).substr(colon + 1), server->is_postgres)) {
-    if (const auto refused = syntax_error(statement, server->is_postgres, plan.postgres))
+       statements_in(std::string_view(argument).substr(colon + 1), *server->engine)) {
+    if (const auto refused = syntax_error(statement, *server->engine, plan.postgres))
       return Error{ErrorCode::not_found, to_string(refused->error)};
   }
   return server;

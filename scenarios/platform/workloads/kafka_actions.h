@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "harness/scenario/kit.h"
+#include "models/database/values/engine_kind.h"
 #include "scenarios/common/plan/kafka_plan.h"
 #include "sim/base/fields.h"
 
@@ -29,6 +30,7 @@ std::optional<database::ConnectionSettings> connection_to(const KafkaPlan& plan,
                                                           std::string_view database);
 
 /// The statements of a script; they point into it.
-std::vector<std::string_view> statements_in(std::string_view script, bool is_postgres);
+std::vector<std::string_view> statements_in(std::string_view script,
+                                            const database::EngineKind& engine);
 
 }  // namespace logquake::scenario

@@ -266,9 +266,7 @@ class Operator {
   void end(const OperatorProgress::DeadSession& session) {
     auto client = database::DatabaseClient::connect(node_, session.server);
     if (!client) return;
-    (void)client->execute(client->is_postgres()
-                              ? format("SELECT pg_terminate_backend({})", session.connection)
-                              : format("KILL {}", session.connection));
+    (void)client->execute(client->engine().kill_statement(session.connection));
   }
 
   bool lacks_tasks(const std::string& name) const {

@@ -27,7 +27,7 @@ class ForEachPrimary : public SelectiveChecker {
 };
 
 bool has_postgres_server(const KafkaPlan& plan) {
-  return std::ranges::any_of(plan.cluster.databases, &ClusterDatabaseServer::is_postgres);
+  return std::ranges::any_of(plan.cluster.databases, has_wal);
 }
 
 std::vector<KeyChoice> claim_keys() {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "models/cluster.h"
+#include "models/database/values/engine_kind.h"
 #include "models/postgres/execution/script.h"
 #include "models/postgres/execution/session.h"
 #include "models/postgres/server/trial.h"
@@ -92,7 +93,7 @@ class PostgresTrial : public TrialServer {
           return each->relkind != 'r' && each->label() == database + "." + name;
         });
   }
-  bool is_postgres() const override { return true; }
+  const database::EngineKind& engine() const override { return database::postgres_engine; }
   std::string setting(const std::string& name) override {
     return server_.inspector().setting(name);
   }

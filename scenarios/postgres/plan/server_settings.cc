@@ -72,11 +72,11 @@ std::vector<TypedSetting> typed_parameters(const ClusterDatabaseServer& server) 
 
 void describe_postgres(const KafkaPlan& plan, const DatabaseTrial& databases, Pipeline& pipeline) {
   for (const auto& server : plan.cluster.databases) {
-    if (server.is_postgres && plan.option_tables.contains(server.node))
+    if (has_wal(server) && plan.option_tables.contains(server.node))
       pipeline.hosts.insert(
           {"server " + (server.primary.empty() ? server.node : server.primary),
            {{{plan.option_tables.at(server.node), "postgresql_conf"}}, typed_parameters(server)}});
-    if (!server.is_postgres || !server.primary.empty()) continue;
+    if (!has_wal(server) || !server.primary.empty()) continue;
     const auto described = store_on(server, plan, databases);
     for (auto& [id, store] : pipeline.stores) {
       if ((id.kind == StoreId::Kind::table || id.kind == StoreId::Kind::database) &&

@@ -13,7 +13,7 @@ namespace logquake::scenario {
 std::vector<sim::SharedView<ServerHealth>> ServerHealth::of(const ClusterSettings& cluster) {
   std::vector<sim::SharedView<ServerHealth>> views;
   for (const auto& first : cluster.databases) {
-    if (!first.is_postgres || !first.primary.empty()) continue;
+    if (!has_wal(first) || !first.primary.empty()) continue;
     ServerHealth view(first.node);
     for (const auto& each : cluster.databases) {
       if (each.node != first.node && each.primary != first.node) continue;

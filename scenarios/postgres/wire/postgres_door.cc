@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "harness/run/replay_command.h"
+#include "models/database/values/engine_kind.h"
 #include "scenarios/database/plan/postgres_support.h"
 #include "scenarios/postgres/wire/postgres_protocol.h"
 #include "sim/base/format.h"
@@ -15,7 +16,7 @@ Door postgres_door(const ClusterDatabaseServer& server, const std::string& datab
   return {
       .inside = {server.node, server.port},
       .protocol = "database",
-      .usual_port = postgres_port,
+      .usual_port = database::postgres_engine.port,
       .interpreter =
           [has_password](const Advertise&) { return postgres_interpreter(has_password); },
       .example = format("{}psql -h {{host}} -p {{port}} -U {} {}",

@@ -60,7 +60,7 @@ Choice SlotReader::choice() {
 SlotReader SlotReader::read(TableReader& parameters, const KafkaPlan& plan) {
   SlotReader reader;
   const auto database = parameters.required_text("database");
-  if (const auto* host = server_of(plan.cluster, database); host != nullptr && host->is_postgres) {
+  if (const auto* host = server_of(plan.cluster, database); host != nullptr && has_wal(*host)) {
     reader.server = as_operator(*host);
   } else if (!database.empty()) {
     parameters.fail_expected("database", "the name of a [[database]] with engine = \"postgres\"");

@@ -100,9 +100,9 @@ std::optional<SourceRecords::Row> SourceRecords::row_of(const kafka::Record& sto
 
 void SourceRecords::place_by_envelope(Row& row, const Content& record) {
   auto& read = row.read;
-  const bool is_postgres = source_.server->is_postgres();
+  const bool has_wal = source_.server->engine_kind().has_wal;
   const ledger::LogPosition position{record.field("source.file").value_or(""),
-                                     record.number(is_postgres ? "source.txId" : "source.pos")};
+                                     record.number(has_wal ? "source.txId" : "source.pos")};
   const auto* observed = source_.server->observed();
   if (read.is_streamed) {
     read.commit =
@@ -113,18 +113,18 @@ void SourceRecords::place_by_envelope(Row& row, const Content& record) {
                                       &ledger::KeyChange::commit) == 0;
     if (observed == nullptr) return;
     // A real server shows only a commit's net change of a row, which its first event stands for.
-    const std::pair event(record.number(is_postgres ? "source.lsn" : "source.pos"),
+    const std::pair event(record.number(has_wal ? "source.lsn" : "source.pos"),
                           record.number("source.row"));
     read.is_void |= first_events_.try_emplace({row.key, read.commit}, event).first->second != event;
   } else if (record.field("source.snapshot") == "incremental") {
     read.is_in_incremental_snapshot = true;
     place_by_content(row, record);
   } else if (observed != nullptr) {
-    read.commit = observed->commit_before(
-        position.segment, is_postgres ? record.number("source.lsn") : position.offset);
+    read.commit = observed->commit_before(position.segment,
+                                          has_wal ? record.number("source.lsn") : position.offset);
   } else {
-    read.commit = is_postgres ? positions_.commit_before_lsn(record.number("source.lsn"))
-                              : source_.server->commit_before(position);
+    read.commit = has_wal ? positions_.commit_before_lsn(record.number("source.lsn"))
+                          : source_.server->commit_before(position);
   }
 }
 

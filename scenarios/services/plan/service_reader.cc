@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "models/database/values/engine_kind.h"
 #include "models/services/script.h"
 #include "scenarios/common/database_users.h"
 #include "scenarios/common/nodes.h"
@@ -215,7 +216,8 @@ class ServiceReader {
     if ((job.lock || job.quartz) && !service.database)
       table.fail("name", "its lock needs the service's `database`");
     if ((job.lock || job.quartz) && service.database &&
-        server_named(kafka_.cluster, service.database->address.host)->is_postgres)
+        server_named(kafka_.cluster, service.database->address.host)->engine !=
+            &database::mariadb_engine)
       table.fail(
           "name",
           "ShedLock and Quartz on PostgreSQL are not modelled: expected a MariaDB `database`");

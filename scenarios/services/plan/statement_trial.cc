@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "models/database/values/engine_kind.h"
 #include "scenarios/common/operator_plan.h"
 #include "sim/base/format.h"
 #include "sim/base/suggestion.h"
@@ -35,12 +36,12 @@ std::string StatementTrial::refusal(const std::string& database, std::string sql
   if (!trial_) {
     trial_ = std::make_unique<DatabaseTrial>();
     for (const auto& server : kafka_.cluster.databases) {
-      if (server.is_postgres) trial_->add_server(server, kafka_.postgres);
+      if (server.engine != &database::mariadb_engine) trial_->add_server(server, kafka_.postgres);
       for (const auto& each : server.databases) trial_->create(server.node, each.name, each.sql);
     }
   }
   for (auto at = sql.find('?'); at != std::string::npos; at = sql.find('?', at))
-    sql.replace(at, 1, trial_->is_postgres(database) ? "NULL" : "1");
+    sql.replace(at, 1, trial_->engine(database).has_strict_types ? "NULL" : "1");
   const auto outcomes = trial_->run({database, {std::move(sql)}});
   if (outcomes.empty() || outcomes.front().error.ok()) return {};
   const auto& error = outcomes.front().error.error();

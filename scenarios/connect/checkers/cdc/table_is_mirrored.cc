@@ -214,7 +214,7 @@ class TableIsMirrored : public Checker {
   }
 
   Mirror mirror_;
-  bool is_of_wal_ = mirror_.capture.settings.is_postgres();
+  bool is_of_wal_ = mirror_.capture.settings.engine().has_wal;
   sim::SharedView<ledger::ConnectorFlowsLink> link_;
   bool is_linked_ = false;
   std::unique_ptr<ledger::EventLedger> own_ledger_;  // where the run has none
