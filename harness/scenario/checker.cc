@@ -109,6 +109,7 @@ bool Findings::has_failed() const {
 }
 
 void Findings::checked(std::string clause, std::int64_t count, const Phrase& items) {
+  LOGQUAKE_CHECK(count >= 0, "a checker counts the items that it has checked");
   empty_promises_ += count == 0 ? 1 : 0;
   promise(std::move(clause),
           Phrase("{} checked: {}", count, items).spelt(format("{} {}", count, items)));

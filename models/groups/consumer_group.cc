@@ -5,6 +5,7 @@
 #include "models/groups/assignors.h"
 #include "models/groups/removal_reasons.h"
 #include "models/protocol/milliseconds.h"
+#include "sim/base/check.h"
 #include "sim/base/format.h"
 #include "sim/base/regex.h"
 
@@ -252,6 +253,21 @@ void ConsumerGroup::update(const std::string& id, ConsumerMetadata metadata, con
     compute_target(context);
   reconcile(id, owned, context);
   renew_session(id, context.now);
+  check_invariants(id);
+}
+
+void ConsumerGroup::check_invariants(const std::string& id) const {
+  const Member& member = data_.members.at(id);
+  LOGQUAKE_CHECK(member.epoch <= data_.assignment_epoch && data_.assignment_epoch <= data_.epoch,
+                 "no member is ahead of the assignment, and no assignment ahead of the group");
+  LOGQUAKE_CHECK(member.revoking.empty() || member.state == Member::State::unrevoked,
+                 "only an unrevoked member has partitions to give up");
+  LOGQUAKE_CHECK(member.revoking.empty() || timers_.at(id).rebalance.has_value(),
+                 "a member gives up its partitions within its rebalance timeout");
+  const auto is_assigned = [&](const auto& each) { return member.assigned.contains(each.first); };
+  LOGQUAKE_CHECK(std::ranges::none_of(member.revoking, is_assigned),
+                 "a member does not keep a partition that it gives up");
+  LOGQUAKE_CHECK(timers_.size() == data_.members.size(), "exactly the members have sessions");
 }
 
 void ConsumerGroup::remove(const std::string& id, std::string why, const GroupTopics& topics) {
@@ -321,7 +337,16 @@ void ConsumerGroup::compute_target(const Context& context) {
   } else {
     assign_uniform_targets(members, rules_.mistakes.extras_go_first);
   }
-  for (auto& [id, member] : data_.members) member.target = std::move(members[id].target);
+  TopicIdPartitions targeted;
+  for (auto& [id, member] : data_.members) {
+    member.target = std::move(members[id].target);
+    for (const auto& partition : member.target) {
+      const bool is_new = targeted.insert(partition).second;
+      LOGQUAKE_CHECK(is_new, "an assignor gives a partition to one member");
+      LOGQUAKE_CHECK(members[id].topics.contains(partition.topic),
+                     "an assignor gives a member only partitions that it subscribes to");
+    }
+  }
   data_.assignment_epoch = data_.epoch;
   assigned_at_ = context.now;
 }

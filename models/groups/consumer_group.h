@@ -163,6 +163,7 @@ class ConsumerGroup {
   Member& admit(const std::string& id, const InstanceId& instance);
   void update(const std::string& id, ConsumerMetadata metadata, const Owned& owned,
               const Context& context);
+  void check_invariants(const std::string& id) const;
   void remove(const std::string& id, std::string why, const GroupTopics& topics);
   void raise_epoch(const GroupTopics& topics);
   std::int64_t hash_of(const GroupTopics& topics) const;

@@ -16,6 +16,7 @@
 #include "models/database/storage/engine.h"
 #include "scenarios/connect/checkers/checkers.h"
 #include "sim/base/cached_map.h"
+#include "sim/base/check.h"
 #include "sim/base/hash.h"
 #include "sim/base/hot.h"
 #include "sim/base/phrase.h"
@@ -58,7 +59,8 @@ class UncommittedReads {
       const auto& [its_offset, its_value, number] = *each;
       if (its_offset != offset || its_value != value) return;
       reads_[number - dropped_].is_acknowledged = true;
-      by_offset_.erase({offset, number});
+      const auto erased = by_offset_.erase({offset, number});
+      LOGQUAKE_CHECK(erased == 1, "both indexes have the same unacknowledged reads");
     }
   }
 

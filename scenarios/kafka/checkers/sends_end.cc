@@ -10,6 +10,7 @@
 #include "scenarios/kafka/checkers/checkers.h"
 #include "scenarios/kafka/workloads/produce_workload.h"
 #include "sim/base/cached_map.h"
+#include "sim/base/check.h"
 #include "sim/base/hot.h"
 #include "sim/base/phrase.h"
 #include "sim/fault.h"
@@ -34,7 +35,9 @@ class EverySendEnds : public SelectiveChecker {
       if (!producers_.contains(sent->client) && !timeouts_.contains(sent->client)) return;
       auto& producer = producers_[sent->client];
       if (!same_text(producer.node, event.node_name)) producer.node = event.node_name;
-      producer.open.emplace(std::pair(sent->session, sent->send), event.at);
+      const bool is_new =
+          producer.open.emplace(std::pair(sent->session, sent->send), event.at).second;
+      LOGQUAKE_CHECK(is_new, "a session and a number identify an open send of a producer");
     } else if (const auto* done = event.as<client::RecordAcknowledged>()) {
       end(done->client, {done->session, done->send}, event.at, findings);
     } else if (const auto* failed = event.as<client::RecordFailed>()) {

@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "sim/base/check.h"
 #include "sim/base/hot.h"
 
 namespace logquake::scenario {
@@ -58,6 +59,7 @@ bool ReplicaLogs::is_compacted(const std::string& partition, kafka::Offset base,
 }
 
 LOGQUAKE_HOT void ReplicaLogs::append(const kafka::BatchAppended& fact, sim::EventId id) {
+  LOGQUAKE_CHECK(fact.base_offset <= fact.last_offset, "an appended batch has an offset");
   auto& partition = partitions_[fact.partition];
   auto& log = partition.replicas[fact.broker];
   if (fact.as_leader && fact.epoch >= partition.led_in) {
@@ -88,6 +90,7 @@ void ReplicaLogs::clean(const kafka::LogCleaned& fact) {
     note(each.base_offset, batch != batches.end() ? batch->second.epoch : partition.led_in);
   }
   for (const auto& range : fact.removed) {
+    LOGQUAKE_CHECK(range.first <= range.last, "compaction reports ranges that have an offset");
     auto batch = batches.lower_bound(range.first);
     while (batch != batches.end() && batch->second.last_offset <= range.last) {
       note(batch->first, batch->second.epoch);
@@ -125,6 +128,7 @@ void ReplicaLogs::truncate(ReplicaLog& log, kafka::Offset to) {
 
 void ReplicaLogs::load(const kafka::LogLoaded& fact) {
   auto& log = partitions_[fact.partition].replicas[fact.broker];
+  LOGQUAKE_CHECK(fact.log_start <= fact.log_end, "a loaded log does not end before its start");
   const auto cut_off = std::exchange(log.cut_off, {});
   log.batches.insert(cut_off.lower_bound(std::max(log.start, fact.log_start)), cut_off.end());
   truncate(log, fact.log_end);
