@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <stdexcept>
 #include <string>
 #include <string_view>
@@ -25,6 +26,14 @@
 namespace logquake::scenario {
 
 using OrderedJson = nlohmann::ordered_json;
+
+/// An enum with an unnamed value reads any unknown name as that value. Plugins of 0.6 stored texts
+/// of their own in such fields.
+template <NamedEnum Enum>
+std::optional<Enum> stored_enum(std::string_view name) {
+  const auto known = enum_named<Enum>(name);
+  return known ? known : enum_named<Enum>("");
+}
 
 /// Fields become the keys of an object, in the order of their description.
 class JsonWriter {
@@ -136,7 +145,7 @@ class JsonReader {
       value.reset();
       if (!json.is_null()) read(json, value.emplace());
     } else if constexpr (NamedEnum<T>) {
-      const auto known = enum_named<T>(json.get<std::string>());
+      const auto known = stored_enum<T>(json.get<std::string>());
       if (!known) throw std::out_of_range(printed_json(json) + " is not a known value");
       value = *known;
     } else if constexpr (Described<T>) {

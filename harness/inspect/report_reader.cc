@@ -55,7 +55,7 @@ std::vector<sim::EventId> ids(const Json& value) {
 }
 
 report::Flow read_flow(const Json& json) {
-  report::Flow flow{named(every(report::PipelineStage()), json.at("kind")),
+  report::Flow flow{*stored_enum<report::PipelineStage>(json.at("kind").get<std::string>()),
                     phrase(json.at("from")),
                     phrase(json.at("to")),
                     json.at("unit"),

@@ -26,6 +26,21 @@ TEST(ReportReader, TakesWholeNumbersForWhatATraceCounts) {
   EXPECT_EQ(report.facts.front().fields_line, "x=0.5");  // a model's own may be what it likes
 }
 
+TEST(ReportReader, OpensAFlowWhoseKindAPluginNamed) {
+  report::RunReport written;
+  written.flows.push_back({.kind = report::PipelineStage::route, .total = 7});
+  auto json = report::json_report(written);
+  const std::string kind = R"("route")";
+  json.replace(json.find(kind), kind.size(), R"("gossip")");
+
+  const auto read = parse_result(json);
+
+  ASSERT_TRUE(read) << read.error().message;
+  ASSERT_EQ(read->flows.size(), 1U);
+  EXPECT_EQ(read->flows.front().kind, report::PipelineStage::none);
+  EXPECT_EQ(read->flows.front().total, 7);
+}
+
 TEST(ReportReader, RefusesFractionsWhereATraceCounts) {
   for (const auto& line : {line_with("7.5", "3", "1000"), line_with("7", "3.25", "1000"),
                            line_with("7", "3", "1000.5"), line_with("7", "3", "1e3")}) {
