@@ -1,13 +1,14 @@
 #include "sim/atlas.h"
 
 #include "sim/base/format.h"
+#include "sim/disk/disk_faults.h"
 #include "sim/simulation.h"
 
 namespace logquake::sim {
 
 std::string Atlas::refusal(NodeId node) const {
   Node& struck = simulation_.node(node);
-  if (unrestricted_ || struck.disk().is_damaged()) return {};
+  if (unrestricted_ || struck.disk().faults().is_damaged()) return {};
   int members = 0;
   int damaged = 0;
   std::string names;
@@ -15,7 +16,7 @@ std::string Atlas::refusal(NodeId node) const {
     Node& other = simulation_.node(id);
     if (other.group() != struck.group()) continue;
     ++members;
-    if (!other.disk().is_damaged()) continue;
+    if (!other.disk().faults().is_damaged()) continue;
     ++damaged;
     names += (names.empty() ? "" : ", ") + other.name();
   }

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "sim/disk/disk_faults.h"
 #include "sim/injector.h"
 #include "sim/simulation.h"
 #include "sim/trace/recorder.h"
@@ -68,8 +69,8 @@ TEST(Atlas, TellsWhatItRefusesAndOnlyThat) {
   World world(3);
   world.strike(LostWrite{"all store"});
   EXPECT_EQ(world.misses().size(), 2u);
-  EXPECT_TRUE(world.node(1).disk().is_damaged());
-  EXPECT_FALSE(world.node(2).disk().is_damaged());
+  EXPECT_TRUE(world.node(1).disk().faults().is_damaged());
+  EXPECT_FALSE(world.node(2).disk().faults().is_damaged());
 }
 
 TEST(Atlas, AStepThatItRefusesHasNotStruck) {
@@ -118,7 +119,7 @@ TEST(Atlas, CountsAWipedNodeUntilItSaysThatItHasCaughtUp) {
   (void)world.simulation.run_for(1s);
   EXPECT_FALSE(world.may_damage(2));
 
-  world.node(1).disk().declare_repaired();
+  world.node(1).disk().faults().declare_repaired();
   EXPECT_TRUE(world.may_damage(2));
 }
 
@@ -135,7 +136,8 @@ TEST(Atlas, RefusesNothingWhenUnrestricted) {
   World world(3, true);
   world.strike(WipeDisk{"all store"});
   EXPECT_TRUE(world.misses().empty());
-  for (int number = 1; number <= 3; ++number) EXPECT_TRUE(world.node(number).disk().is_damaged());
+  for (int number = 1; number <= 3; ++number)
+    EXPECT_TRUE(world.node(number).disk().faults().is_damaged());
 }
 
 }  // namespace

@@ -10,6 +10,7 @@
 #include "models/gossip/probes.h"
 #include "sim/base/format.h"
 #include "sim/disk/disk.h"
+#include "sim/disk/disk_faults.h"
 #include "sim/simulation.h"
 
 namespace logquake::gossip {
@@ -57,7 +58,7 @@ class GossipNode {
 
   /// Reads the journal: one rumour a line. A torn last line was never acknowledged.
   bool recover() {
-    const bool is_damaged = node_.disk().is_damaged();
+    const bool is_damaged = node_.disk().faults().is_damaged();
     auto file = node_.disk().open(journal_path, sim::Open::create);
     if (!file) return false;
     journal_ = *file;
@@ -147,8 +148,8 @@ class GossipNode {
   // each peer has told it: once every one of them has had nothing to add, it has caught up.
   void note_agreement(const std::string& peer) {
     agreed_.insert(peer);
-    if (agreed_.size() == peers_.size() && node_.disk().is_damaged())
-      node_.disk().declare_repaired();
+    if (agreed_.size() == peers_.size() && node_.disk().faults().is_damaged())
+      node_.disk().faults().declare_repaired();
   }
 
   void serve(sim::Connection& connection) {

@@ -8,6 +8,7 @@
 #include "models/gossip/defects.h"
 #include "models/gossip/teller.h"
 #include "sim/disk/disk.h"
+#include "sim/disk/disk_faults.h"
 #include "sim/injector.h"
 #include "sim/simulation.h"
 
@@ -53,7 +54,7 @@ TEST_F(WipedNode, IsRepairedOnceEveryPeerHasHadNothingToAdd) {
   (void)simulation_.run_for(30s);
 
   EXPECT_TRUE(may_be_wiped("node-2"));
-  EXPECT_FALSE(simulation_.node("node-1").disk().is_damaged());
+  EXPECT_FALSE(simulation_.node("node-1").disk().faults().is_damaged());
 }
 
 TEST_F(WithoutAntiEntropy, ItIsNeverRepaired) {

@@ -12,6 +12,7 @@
 
 #include "property_tests/kernel/disk_operations.h"
 #include "property_tests/support/planted.h"
+#include "sim/disk/disk_faults.h"
 #include "sim/simulation.h"
 
 namespace logquake::sim::disk_test {
@@ -84,18 +85,18 @@ class Machine {
   void strike(const Op& op) {
     using Kind = Op::Kind;
     const NextOnes next{};
-    if (op.kind == Kind::fail_sync) disk().fail_syncs(next);
-    if (op.kind == Kind::fail_write) disk().fail_writes(next);
-    if (op.kind == Kind::fill) disk().fill();
-    if (op.kind == Kind::tear_sync) disk().tear_syncs(next);
-    if (op.kind == Kind::rot) disk().rot({}, 1 + op.at % 5);
-    if (op.kind == Kind::lose_write) disk().lose_writes(next);
-    if (op.kind == Kind::misdirect_write) disk().misdirect_writes(next);
+    if (op.kind == Kind::fail_sync) disk().faults().fail_syncs(next);
+    if (op.kind == Kind::fail_write) disk().faults().fail_writes(next);
+    if (op.kind == Kind::fill) disk().faults().fill();
+    if (op.kind == Kind::tear_sync) disk().faults().tear_syncs(next);
+    if (op.kind == Kind::rot) disk().faults().rot({}, 1 + op.at % 5);
+    if (op.kind == Kind::lose_write) disk().faults().lose_writes(next);
+    if (op.kind == Kind::misdirect_write) disk().faults().misdirect_writes(next);
     if (op.kind == Kind::heal) heal();
   }
   void heal() {
-    if (mutation_ == Mutation::heals_nothing && disk().is_damaged()) return;
-    disk().heal();
+    if (mutation_ == Mutation::heals_nothing && disk().faults().is_damaged()) return;
+    disk().faults().heal();
   }
 
   std::map<std::string, std::string> files() {
@@ -409,7 +410,7 @@ std::optional<std::string> healing(const Ops& ops, Mutation mutation) {
   for (std::size_t step = 0; step < ops.size(); ++step) {
     perform(damaged, ops[step], letter_of(step));
     if (!is_damage(ops[step])) perform(pristine, ops[step], letter_of(step));
-    if (!damaged.disk().is_damaged() && damaged.files() != pristine.files())
+    if (!damaged.disk().faults().is_damaged() && damaged.files() != pristine.files())
       return "step " + std::to_string(step) + ": a disk that is not damaged reads wrongly";
   }
   damaged.heal();

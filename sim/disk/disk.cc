@@ -368,24 +368,4 @@ void Disk::restore_snapshot() {
   faults_->mirror({DiskIncident::Kind::restore});
 }
 
-// ---- under the names of the first release ----
-
-Episode Disk::fail_syncs(NextOnes which) { return faults_->fail_syncs(std::move(which)); }
-Episode Disk::fail_writes(NextOnes which) { return faults_->fail_writes(std::move(which)); }
-Episode Disk::tear_syncs(NextOnes which) { return faults_->tear_syncs(std::move(which)); }
-Episode Disk::lose_writes(NextOnes which) { return faults_->lose_writes(std::move(which)); }
-Episode Disk::misdirect_writes(NextOnes which) {
-  return faults_->misdirect_writes(std::move(which));
-}
-Episode Disk::rot(const PathPattern& path, int count) { return faults_->rot(path, count); }
-Episode Disk::fill() { return faults_->fill(); }
-void Disk::set_full(bool full) { full ? static_cast<void>(faults_->fill()) : faults_->make_room(); }
-Episode Disk::slow_syncs(Duration by) { return faults_->slow_syncs(by); }
-Episode Disk::stall() { return faults_->stall(); }
-void Disk::end(Episode episode) { faults_->end(episode); }
-void Disk::heal() { faults_->heal(); }
-bool Disk::is_damaged() const { return faults_->is_damaged(); }
-void Disk::declare_repaired() { faults_->declare_repaired(); }
-bool Disk::has_cold_data(const PathPattern& path) const { return faults_->has_cold_data(path); }
-
 }  // namespace logquake::sim

@@ -129,24 +129,6 @@ class Disk {
   /// The disk holds what it held then; only for a machine that is down.
   void restore_snapshot();
 
-  // ---- the same as in faults(), under the names of the first release ----
-  void fail_next_syncs(int count) { fail_syncs({.path = {}, .count = count}); }
-  Episode fail_syncs(NextOnes which);
-  Episode fail_writes(NextOnes which);
-  Episode tear_syncs(NextOnes which);
-  Episode lose_writes(NextOnes which);
-  Episode misdirect_writes(NextOnes which);
-  Episode rot(const PathPattern& path, int count);
-  Episode fill();
-  void set_full(bool full);
-  Episode slow_syncs(Duration by);
-  Episode stall();
-  void end(Episode episode);
-  void heal();
-  bool is_damaged() const;
-  void declare_repaired();
-  bool has_cold_data(const PathPattern& path) const;
-
  private:
   friend class File;
   Status write(detail::Inode& inode, std::int64_t offset, ByteView bytes);

@@ -4,6 +4,7 @@
 
 #include <set>
 
+#include "sim/disk/disk_faults.h"
 #include "sim/simulation.h"
 #include "sim/testing/run_program.h"
 
@@ -77,11 +78,11 @@ TEST(Disk, SyncTakesItsTime) {
 TEST(Disk, AFullDiskTakesNothingAndAFailedSyncSaysSo) {
   run_program([](Node& node) {
     auto file = node.disk().open("log", Open::create);
-    node.disk().set_full(true);
+    node.disk().faults().fill();
     EXPECT_TRUE(file->append(view_of("x")).is(ErrorCode::no_space));
     EXPECT_EQ(file->size(), 0);
-    node.disk().set_full(false);
-    node.disk().fail_next_syncs(1);
+    node.disk().faults().make_room();
+    node.disk().faults().fail_syncs({.path = {}, .count = 1});
     EXPECT_TRUE(file->sync().is(ErrorCode::io_error));
     EXPECT_TRUE(file->sync().ok());
   });

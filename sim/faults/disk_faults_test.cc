@@ -8,6 +8,7 @@
 #include <optional>
 #include <stdexcept>
 
+#include "sim/disk/disk_faults.h"
 #include "sim/disk/page_cache.h"
 #include "sim/injector.h"
 #include "sim/simulation.h"
@@ -347,11 +348,11 @@ TEST(LostWrite, IsRepairedByWritingThePageAgain) {
   ASSERT_TRUE(world.write("log", 0, pages_of("bbb")).ok());
   world.strike(LostWrite{"store-1"});
   EXPECT_TRUE(world.sync("log")->ok());
-  EXPECT_TRUE(world.disk().is_damaged());
+  EXPECT_TRUE(world.disk().faults().is_damaged());
   ASSERT_TRUE(world.write("log", 0, pages_of("ccc")).ok());
   EXPECT_TRUE(world.sync("log")->ok());
 
-  EXPECT_FALSE(world.disk().is_damaged());
+  EXPECT_FALSE(world.disk().faults().is_damaged());
   world.lose_power_and_restart();
   EXPECT_EQ(letters_of(world.content("log")), "ccc");
 }
@@ -389,7 +390,7 @@ TEST(MisdirectedWrite, HealsBothPages) {
   world.heal();
 
   EXPECT_EQ(letters_of(world.content("log")), "Xbcd");
-  EXPECT_FALSE(world.disk().is_damaged());
+  EXPECT_FALSE(world.disk().faults().is_damaged());
 }
 
 TEST(PathPattern, ItsStarsStandForAnything) {

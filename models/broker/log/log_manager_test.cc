@@ -4,6 +4,7 @@
 
 #include "models/broker/defects.h"
 #include "models/broker/log/log_testing.h"
+#include "sim/disk/disk_faults.h"
 
 namespace logquake::kafka::log_manager_test {
 namespace {
@@ -258,7 +259,7 @@ TEST(LogManager, AFailedSyncTakesTheBrokersLogsOffline) {
     ASSERT_TRUE(logs.load());
     Log& log = lead(logs);
     append(log, "a");
-    node.disk().fail_next_syncs(1);
+    node.disk().faults().fail_syncs({.path = {}, .count = 1});
 
     EXPECT_TRUE(log.flush().is(ErrorCode::kafka_storage_error));
 

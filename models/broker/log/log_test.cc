@@ -9,6 +9,7 @@
 #include "models/broker/defects.h"
 #include "models/broker/log/log_testing.h"
 #include "models/broker/storage_facts.h"
+#include "sim/disk/disk_faults.h"
 
 namespace logquake::kafka::log_test {
 namespace {
@@ -452,11 +453,11 @@ TEST(Log, AFullDiskTakesTheDirectoryOffline) {
     Bench bench(node);
     Log& log = bench.lead();
     append(log, {"a"});
-    node.disk().set_full(true);
+    node.disk().faults().fill();
 
     EXPECT_EQ(code_of(log.append_as_leader(encoded(batch_of({"b"})), first_epoch)),
               ErrorCode::kafka_storage_error);
-    node.disk().set_full(false);
+    node.disk().faults().make_room();
 
     EXPECT_TRUE(bench.directory.is_offline());
     EXPECT_EQ(code_of(log.append_as_leader(encoded(batch_of({"b"})), first_epoch)),

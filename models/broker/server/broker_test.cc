@@ -5,6 +5,7 @@
 #include "models/broker/replication_defects.h"
 #include "models/broker/server/broker_testing.h"
 #include "sim/disk/disk.h"
+#include "sim/disk/disk_faults.h"
 #include "sim/fault.h"
 #include "sim/injector.h"
 #include "sim/trace/kernel_facts.h"
@@ -193,10 +194,10 @@ TEST_P(DamagedBroker, CountsAsRepairedOnceItIsInSyncEverywhere) {
 
     EXPECT_TRUE(comes_true(client.node(), [&] { return may_be_wiped(2); }));
 
-    EXPECT_FALSE(disk(1).is_damaged());
+    EXPECT_FALSE(disk(1).faults().is_damaged());
     damage(2);
     client.node().sleep_for(30s);
-    EXPECT_TRUE(disk(2).is_damaged());
+    EXPECT_TRUE(disk(2).faults().is_damaged());
     EXPECT_FALSE(may_be_wiped(3));
     strike(sim::Restart{"broker-2"});
     EXPECT_TRUE(comes_true(client.node(), [&] { return may_be_wiped(3); }));

@@ -3,6 +3,7 @@
 #include "models/broker/replication_defects.h"
 #include "models/broker/replication_probes.h"
 #include "sim/disk/disk.h"
+#include "sim/disk/disk_faults.h"
 
 namespace logquake::kafka {
 
@@ -53,7 +54,8 @@ UpdateMetadataResponse ControlHandler::handle(const UpdateMetadataRequest& reque
   metadata_changed_.notify_all();
   // It was in no ISR when it came back with a disk that was wiped or set back; this is how it hears
   // that it is in all of them again.
-  if (node_.disk().is_damaged() && replicas_.has_caught_up()) node_.disk().declare_repaired();
+  if (node_.disk().faults().is_damaged() && replicas_.has_caught_up())
+    node_.disk().faults().declare_repaired();
   return response;
 }
 

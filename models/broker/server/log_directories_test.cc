@@ -4,6 +4,7 @@
 #include "models/broker/server/broker_testing.h"
 #include "models/broker/storage_facts.h"
 #include "sim/disk/disk.h"
+#include "sim/disk/disk_faults.h"
 
 namespace logquake::kafka::testing {
 namespace {
@@ -36,7 +37,7 @@ class LogDirectories : public ::testing::Test {
   sim::Disk& disk() { return cluster.simulation.node("broker-1").disk(); }
   /// The directory of t-0.
   void fail_first(RawClient& client) {
-    (void)disk().fail_writes({.path = {"/one/t-0/*"}});
+    (void)disk().faults().fail_writes({.path = {"/one/t-0/*"}});
     EXPECT_EQ(client.produce_at(BrokerId(1), t0, {"lost"}).error_code,
               ErrorCode::kafka_storage_error);
     client.node().sleep_for(1s);
@@ -117,7 +118,7 @@ TEST_F(LogDirectories, ADeletedTopicIsGoneAtOnceAndItsNameIsTakenUntilTheyAreBac
 TEST_F(LogDirectories, ABrokerEndsWithItsLastOne) {
   run([&](RawClient& client) {
     fail_first(client);
-    (void)disk().fail_writes({.path = {"/two/t-1/*"}});
+    (void)disk().faults().fail_writes({.path = {"/two/t-1/*"}});
     (void)client.produce_at(BrokerId(1), t1, {"lost"});
     client.node().sleep_for(60s);
 

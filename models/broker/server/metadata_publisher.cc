@@ -8,6 +8,7 @@
 #include "models/broker/log/checkpoint_files.h"
 #include "models/broker/replication_facts.h"
 #include "models/protocol/uuid_text.h"
+#include "sim/disk/disk_faults.h"
 
 namespace logquake::kafka {
 
@@ -110,7 +111,8 @@ void MetadataPublisher::publish(kraft::MetadataState state) {
   }
   published_ = std::move(state);
   data_.metadata_changed.notify_all();
-  if (node_.disk().is_damaged() && data_.replicas.has_caught_up()) node_.disk().declare_repaired();
+  if (node_.disk().faults().is_damaged() && data_.replicas.has_caught_up())
+    node_.disk().faults().declare_repaired();
 }
 
 }  // namespace logquake::kafka

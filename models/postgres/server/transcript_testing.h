@@ -8,6 +8,7 @@
 #include "models/postgres/server/server.h"
 #include "sim/base/contains.h"
 #include "sim/base/text.h"
+#include "sim/disk/disk_faults.h"
 #include "sim/schedule/sync.h"
 #include "sim/simulation.h"
 
@@ -267,7 +268,8 @@ class Player {
       return static_cast<void>(disk.open(disk.list("pgdata/pg_wal").back(), sim::Open::existing)
                                    ->write(20, view_of("rot")));
     }
-    if (how == "stalls") return simulation_.after(0s, [&server] { server.disk().stall(); });
+    if (how == "stalls")
+      return simulation_.after(0s, [&server] { server.disk().faults().stall(); });
     if (how != "stops" || !node_->connect({server.name(), 5432}, 1s)->send(ShutdownRequest{}))
       difference_ = "no such directive";
   }

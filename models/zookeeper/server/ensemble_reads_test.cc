@@ -7,6 +7,7 @@
 
 #include "models/zookeeper/server/ensemble_harness.h"
 #include "models/zookeeper/server/raw_client.h"
+#include "sim/disk/disk_faults.h"
 
 namespace logquake::zookeeper::testing {
 namespace {
@@ -93,11 +94,11 @@ TEST_F(EnsembleReads, SyncAtAFollowerWaitsForProposals) {  // Z-SN-1
     auto reader = client_of(node, followers[0]);
     ASSERT_TRUE(writer.connect({}, 8s) && reader.connect({}, 8s));
     std::vector<std::pair<int, sim::Episode>> stalls;
-    for (const auto id : followers) stalls.emplace_back(id, world.node(id).disk().stall());
+    for (const auto id : followers) stalls.emplace_back(id, world.node(id).disk().faults().stall());
     writer.send(create_op("/n", ""));
     node.sleep_for(50ms);
     world.simulation.after(500ms, [&] {
-      for (const auto& [id, stall] : stalls) world.node(id).disk().end(stall);
+      for (const auto& [id, stall] : stalls) world.node(id).disk().faults().end(stall);
     });
     const auto asked = node.now();
 

@@ -9,6 +9,7 @@
 #include "models/zookeeper/server/ensemble_harness.h"
 #include "models/zookeeper/server/raw_client.h"
 #include "models/zookeeper/tree/session_tracker.h"
+#include "sim/disk/disk_faults.h"
 
 namespace logquake::zookeeper::testing {
 namespace {
@@ -92,9 +93,9 @@ TEST_F(EnsembleSessions, NegotiateTheirTimeoutAtAFollower) {  // Z-SE-3, Z-OBS-4
 TEST_F(EnsembleSessions, BeginOnceTheyAreCommittedAndEverywhere) {  // Z-SE-4, Z-OBS-33
   run([&](sim::Node& node) {
     std::vector<std::pair<int, sim::Episode>> stalls;
-    for (const auto id : followers) stalls.emplace_back(id, world.node(id).disk().stall());
+    for (const auto id : followers) stalls.emplace_back(id, world.node(id).disk().faults().stall());
     world.simulation.after(1s, [&] {
-      for (const auto& [id, stall] : stalls) world.node(id).disk().end(stall);
+      for (const auto& [id, stall] : stalls) world.node(id).disk().faults().end(stall);
     });
     auto client = client_of(node, followers[0]);
     const auto asked = node.now();
@@ -170,13 +171,13 @@ TEST_F(EnsembleSessions, MayBeClosedTwice) {  // Z-SE-9, Z-SE-8
     ASSERT_TRUE(client.connect({}, 1s));
     ASSERT_TRUE(client.call(create_op("/e", "", CreateMode::ephemeral)));
     std::vector<std::pair<int, sim::Episode>> stalls;
-    for (const auto id : followers) stalls.emplace_back(id, world.node(id).disk().stall());
+    for (const auto id : followers) stalls.emplace_back(id, world.node(id).disk().faults().stall());
     node.sleep_for(1600ms);
     ASSERT_EQ(expiries.size(), 1U);  // marked, not committed yet
     client.send(bare_op(OpCode::close_session));
     node.sleep_for(200ms);
     ASSERT_TRUE(closes.empty());
-    for (const auto& [id, stall] : stalls) world.node(id).disk().end(stall);
+    for (const auto& [id, stall] : stalls) world.node(id).disk().faults().end(stall);
     node.sleep_for(1s);
 
     ASSERT_EQ(closes.size(), 2U);

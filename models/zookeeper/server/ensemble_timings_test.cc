@@ -9,6 +9,7 @@
 
 #include "models/zookeeper/server/ensemble_harness.h"
 #include "models/zookeeper/server/raw_client.h"
+#include "sim/disk/disk_faults.h"
 
 namespace logquake::zookeeper::testing {
 namespace {
@@ -119,7 +120,7 @@ TEST_F(EnsembleTimings, AFollowerThatDoesNotAckIsDropped) {  // Z-TM-4
   world.run([&](sim::Node& node) {
     RawClient client(node, world.address(leader));
     ASSERT_TRUE(client.connect({}, 4s));
-    const auto stall = world.node(followers[0]).disk().stall();
+    const auto stall = world.node(followers[0]).disk().faults().stall();
     ASSERT_TRUE(client.call(create_op("/n", "")));  // the other one acks
     const auto proposed = world.simulation.now();
     while (!stop_of(followers[0])) {
@@ -127,7 +128,7 @@ TEST_F(EnsembleTimings, AFollowerThatDoesNotAckIsDropped) {  // Z-TM-4
       node.sleep_for(50ms);
       ASSERT_LT(world.simulation.now() - proposed, 10s);
     }
-    world.node(followers[0]).disk().end(stall);
+    world.node(followers[0]).disk().faults().end(stall);
 
     EXPECT_GE(*stop_of(followers[0]) - proposed, sync_limit - 50ms);
     EXPECT_LE(*stop_of(followers[0]) - proposed, sync_limit + 2 * 500ms);

@@ -5,6 +5,7 @@
 #include "models/zookeeper/server/ensemble_harness.h"
 #include "models/zookeeper/server/raw_client.h"
 #include "models/zookeeper/server/server_harness.h"
+#include "sim/disk/disk_faults.h"
 
 namespace logquake::zookeeper::testing {
 namespace {
@@ -69,7 +70,7 @@ TEST(FourLetterWordsOnTheWire, SrvrCountsWhatCameAndWent) {  // Z-4L-6
 
 TEST(FourLetterWordsOnTheWire, LatencyIsThatOfTheSlowDisk) {  // Z-4L-6, Z-4L-8
   World world({}, 1, allowing({"*"}));
-  world.simulation.node("zookeeper-1").disk().slow_syncs(200ms);
+  world.simulation.node("zookeeper-1").disk().faults().slow_syncs(200ms);
   world.run([](sim::Node& node) {
     RawClient client(node);
     ASSERT_TRUE(client.connect());
