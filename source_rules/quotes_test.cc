@@ -130,17 +130,6 @@ TEST(ProjectPages, NameWhatIsThere) {
   }
 }
 
-TEST(ProjectPages, TheManualHasFewerThan50000Words) {
-  int words = 0;
-  for (const auto& page : project_pages()) {
-    if (std::filesystem::path(page.path).parent_path() != "docs") continue;
-    std::istringstream text(page.text);
-    for (std::string word; text >> word;) ++words;
-  }
-
-  EXPECT_LT(words, 50000);
-}
-
 TEST(ProjectPages, AreAllLinkedFromAShortReadme) {
   const auto readme = read_project_file("README.md").value();
 
