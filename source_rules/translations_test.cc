@@ -52,7 +52,7 @@ class Translations : public testing::Test {
     const auto field = std::ranges::count(tokens, ",");
     const auto declares = [&tokens](std::string_view type) {
       const std::array<std::string_view, 2> start{"constexpr", type};
-      return !std::ranges::search(tokens, start).empty();
+      return std::search(tokens.begin(), tokens.end(), start.begin(), start.end()) != tokens.end();
     };
     return text.find(' ') != std::string::npos && text.find('=') == std::string::npos &&
            ((declares("Excuse") && (field == 2 || field == 3)) ||

@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "models/database/client/database_client.h"
-#include "scenarios/platform/steps/client_steps.h"
+#include "scenarios/common/client_inbox.h"
 
 namespace logquake::scenario {
 
