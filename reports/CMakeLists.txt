@@ -43,6 +43,7 @@ add_library(logquake_reports
   html/page_choice.cc
   html/page_columns.cc
   html/page_data.cc
+  html/page_fields.cc
   html/page_files.cc
   html/page_lesson.cc
   story/page_templates.cc

@@ -1,23 +1,20 @@
 #include "reports/html/page_data.h"
 
 #include <algorithm>
-#include <deque>
 #include <map>
 #include <nlohmann/json.hpp>
-#include <optional>
 #include <utility>
 
 #include "reports/html/deflate.h"
 #include "reports/html/page_choice.h"
 #include "reports/html/page_columns.h"
+#include "reports/html/page_fields.h"
 #include "reports/locales/catalogue.h"
 #include "reports/plain_text.h"
-#include "reports/story/field_values.h"
 #include "reports/story/page_templates.h"
 #include "reports/story/timeline.h"
 #include "reports/story/ways.h"
 #include "sim/base/base64.h"
-#include "sim/base/format.h"
 #include "sim/base/json_text.h"
 
 namespace logquake::report {
@@ -29,35 +26,6 @@ using Form = PageColumns::Form;
 std::int64_t microseconds(Instant at) {
   return std::chrono::floor<std::chrono::microseconds>(at.time_since_epoch()).count();
 }
-
-/// Digests tell a program whether two things are equal, and a person only where the sentence prints
-/// them.
-bool is_digest(std::string_view field) { return field.find("digest") != std::string_view::npos; }
-
-/// The facts of one kind, field by field.
-struct FactKind {
-  struct Field {
-    std::string name;
-    std::vector<std::string_view> values;  // as JSON; empty where a fact has no such field
-  };
-  std::string name;
-  sim::Level level{};
-  bool ends_with_node = false;
-  std::size_t facts = 0;
-  std::vector<Field> fields;
-
-  void add(const std::vector<FieldValue>& values) {
-    for (const auto& value : values) {
-      const auto at = std::find_if(fields.begin(), fields.end(), [&value](const Field& field) {
-        return field.name == value.name;
-      });
-      auto& field = at != fields.end() ? *at : fields.emplace_back(Field{std::string(value.name)});
-      field.values.resize(facts);
-      field.values.push_back(value.json);
-    }
-    ++facts;
-  }
-};
 
 class Packer {
  public:
@@ -75,7 +43,7 @@ class Packer {
 
   PageData pack() {
     pack_facts();
-    pack_fields();
+    fields_.pack(columns_, texts_);
     pack_ways();
     pack_messages();
     const auto header = printed_json(header_json());
@@ -103,23 +71,10 @@ class Packer {
     return at != facts.end() && (*at)->id == id ? at - facts.begin() : -1;
   }
 
-  std::size_t kind_of(const sim::RecordedFact& fact) {
-    const auto [at, is_new] = kind_numbers_.emplace(fact.kind, kinds_.size());
-    if (is_new)
-      kinds_.push_back({.name = fact.kind,
-                        .level = fact.level,
-                        .ends_with_node = views_.ends_with_node.count(fact.kind) > 0,
-                        .facts = 0,
-                        .fields = {}});
-    return at->second;
-  }
-
   void pack_facts() {
     Numbers ids, times, machines, kinds, causes, sentences, subjects, states;
     for (const auto* fact : choice_.facts) {
-      const auto values = values_of(*fact);
-      const auto kind = kind_of(*fact);
-      kinds_[kind].add(values);
+      const auto [kind, fields] = fields_.add(*fact, views_.ends_with_node.count(fact->kind) > 0);
       const auto row = static_cast<std::int64_t>(ids.size());
       const auto cause = fact->cause < fact->id ? row_of(fact->cause) : -1;
       ids.push_back(fact->id.value());
@@ -127,7 +82,6 @@ class Packer {
       machines.push_back(machine_of(fact->node));
       kinds.push_back(static_cast<std::int64_t>(kind));
       causes.push_back(cause < 0 ? 0 : row - cause);
-      const auto fields = printed_fields(kinds_[kind], values);
       // What has no sentence prints its fields, and the page does that itself.
       const bool has_sentence = !fact->sentence.starts_with(fact->kind + " ");
       sentences.push_back(has_sentence ? templates_.number_of(kind, fact->sentence, fields) : 0);
@@ -142,69 +96,6 @@ class Packer {
     columns_.add("fact.sentence", sentences);
     columns_.add("fact.subject", subjects);
     columns_.add("fact.state", states);
-  }
-
-  /// Without digests, or with them as they are printed: "94db9324".
-  std::vector<FieldValue> values_of(const sim::RecordedFact& fact) {
-    std::vector<FieldValue> values;
-    for (auto value : field_values(fact.fields_json)) {
-      if (is_digest(value.name)) {
-        const auto text = format("{:08x}", value.number().value_or(0));
-        if (fact.sentence.find(text) == std::string::npos) continue;
-        value.json = shown_digests_.emplace_back("\"" + text + "\"");
-      }
-      values.push_back(value);
-    }
-    return values;
-  }
-
-  /// In the order of the kind's fields.
-  static std::vector<PrintedField> printed_fields(const FactKind& kind,
-                                                  const std::vector<FieldValue>& values) {
-    std::vector<PrintedField> fields(kind.fields.size());
-    for (const auto& value : values) {
-      for (std::size_t at = 0; at < fields.size(); ++at) {
-        if (kind.fields[at].name == value.name) fields[at] = printed(value);
-      }
-    }
-    return fields;
-  }
-
-  /// Numbers, texts, or where it has others too the JSON itself.
-  void pack_fields() {
-    for (auto& kind : kinds_) {
-      field_types_.emplace_back();
-      for (auto& field : kind.fields) {
-        field.values.resize(kind.facts);
-        const auto name = kind.name + "/" + field.name;
-        auto& type = field_types_.back().emplace_back("number");
-        if (auto numbers = all_numbers(field.values)) {
-          columns_.add(name, *numbers, Form::differences);
-          continue;
-        }
-        const bool is_text =
-            std::all_of(field.values.begin(), field.values.end(),
-                        [](std::string_view json) { return json.starts_with('"'); });
-        type = is_text ? "text" : "json";
-        Numbers numbers;
-        for (const auto json : field.values) {
-          numbers.push_back(is_text ? texts_.number_of(FieldValue{{}, json}.text())
-                                    : texts_.number_of(json));
-        }
-        columns_.add(name, numbers);
-      }
-    }
-  }
-
-  static std::optional<Numbers> all_numbers(const std::vector<std::string_view>& values) {
-    Numbers numbers;
-    for (const auto json : values) {
-      const auto number = FieldValue{{}, json}.number();
-      if (!number || *number > PageColumns::largest || *number < -PageColumns::largest)
-        return std::nullopt;
-      numbers.push_back(*number);
-    }
-    return numbers;
   }
 
   /// Ways of one fact lead nowhere: the others are numbered anew.
@@ -364,16 +255,14 @@ class Packer {
   }
 
   Json kinds_json() const {
-    Json out = Json::array();
-    for (std::size_t kind = 0; kind < kinds_.size(); ++kind) {
-      Json fields = Json::array();
-      for (std::size_t at = 0; at < kinds_[kind].fields.size(); ++at) {
-        fields.push_back(
-            {{"name", kinds_[kind].fields[at].name}, {"type", field_types_[kind][at]}});
-      }
-      out.push_back({{"name", kinds_[kind].name},
-                     {"level", static_cast<int>(kinds_[kind].level)},
-                     {"ends", kinds_[kind].ends_with_node},
+    auto out = Json::array();
+    for (const auto& kind : fields_.kinds()) {
+      auto fields = Json::array();
+      for (const auto& field : kind.fields)
+        fields.push_back({{"name", field.name}, {"type", field.type}});
+      out.push_back({{"name", kind.name},
+                     {"level", static_cast<int>(kind.level)},
+                     {"ends", kind.ends_with_node},
                      {"fields", std::move(fields)}});
     }
     return out;
@@ -472,11 +361,8 @@ class Packer {
   const PageHead& head_;
   std::vector<NodeLane> lanes_;
   std::map<std::string, std::int64_t, std::less<>> machines_;
-  std::map<std::string, std::size_t, std::less<>> kind_numbers_;
-  std::vector<FactKind> kinds_;
-  std::deque<std::string> shown_digests_;              // what some fields' values are borrowed from
-  std::vector<std::vector<std::string>> field_types_;  // by kind and field
-  std::vector<std::int64_t> way_numbers_;              // by their place in Ways; -1: left out
+  std::vector<std::int64_t> way_numbers_;  // by their place in Ways; -1: left out
+  PageFields fields_;
   PageColumns columns_;
   PageTexts texts_;
   PageTemplates templates_;
