@@ -6,7 +6,6 @@
 #include <sstream>
 #include <utility>
 
-#include "sim/base/ascii.h"
 #include "sim/base/check.h"
 #include "sim/base/format.h"
 #include "sim/base/json_text.h"
@@ -41,13 +40,10 @@ std::string with_particles(std::string text) {
 /// The name of a setting, an assignment and an SQL keyword are the same in every language.
 bool has_words(std::string_view pattern) {
   const auto is_small = [](char each) { return each >= 'a' && each <= 'z'; };
-  const auto is_in_setting = [](char each) { return is_letter(each) || each == '.'; };
-  const auto name = pattern.substr(0, pattern.find('='));
-  const bool is_setting =
-      pattern.find(' ') == pattern.npos && !name.ends_with('.') &&
-      std::ranges::all_of(name, is_in_setting) &&
-      (name != pattern || !std::ranges::all_of(name.substr(!name.empty()), is_small));
-  return !is_setting && std::ranges::any_of(pattern, is_small);
+  if (std::ranges::none_of(pattern, is_small)) return false;
+  if (pattern.find_first_of(" {") != pattern.npos) return true;
+  // A single word may begin with a capital and end with a period.
+  return std::ranges::all_of(pattern.substr(1, pattern.size() - 2), is_small);
 }
 
 }  // namespace
@@ -83,6 +79,8 @@ std::string Catalogue::render(const Phrase& phrase) const {
   const auto pattern = phrase.pattern();
   const auto found = entries().find(pattern);
   const bool is_translated = found != entries().end();
+  // A user's text, such as a scenario's `about`, may happen to equal a template with arguments.
+  if (phrase.arguments().empty() && pattern.find("{}") != pattern.npos) return phrase.text();
   if (!is_translated && (pattern.empty() || has_words(pattern))) return phrase.text();
   std::vector<Phrase> arguments;
   for (const auto& each : phrase.arguments()) arguments.emplace_back(render(each));

@@ -50,6 +50,7 @@ TEST(Catalogue, LeavesAUsersTextAloneEvenIfItEqualsATemplate) {
 
   EXPECT_EQ(small_catalogue().render(Phrase("{}: {}", name, Phrase("the leader"))),
             "the leader: 리더");
+  EXPECT_EQ(small_catalogue().render(Phrase::translatable("{} row")), "{} row");
 }
 
 TEST(Catalogue, KeepsAPartWithoutATranslationInEnglishAndListsIt) {
