@@ -67,22 +67,44 @@ TEST(Korean, HasASentenceForEachClause) {
   EXPECT_EQ(lacking, Lacking());
 }
 
-TEST(Korean, NamesFieldsThatTheFactsHave) {
+std::vector<sim::FactShape> facts_of_models() {
   auto facts = facts_of(kafka_systems());
   for (auto& fact : facts_of(application_systems())) facts.push_back(std::move(fact));
   for (auto& fact : zookeeper_facts()) facts.push_back(std::move(fact));
+  return facts;
+}
+
+TEST(Korean, HasASubjectAndAStateForEachStrip) {
+  int strips = 0;
+  Lacking lacking;
+  for (const auto& fact : facts_of_models()) {
+    if (!fact.is_in_strip) continue;
+    ++strips;
+    for (const std::string context : {"subject", "state"}) {
+      if (!korean().entries(context).contains(fact.kind))
+        lacking.insert(fact.kind + ": " + context);
+    }
+  }
+
+  EXPECT_GT(strips, 40);
+  EXPECT_EQ(lacking, Lacking());
+}
+
+TEST(Korean, NamesFieldsThatTheFactsHave) {
+  auto facts = facts_of_models();
   for (auto& fact : sim::shapes_of<sim::KernelFacts>()) facts.push_back(std::move(fact));
   const std::regex field("\\{[?]?(\\w+)(?::x)?\\}|^\\S+ (\\w+)=");
   Lacking lacking;
   for (const auto& fact : facts) {
     const std::set<std::string> fields(fact.fields.begin(), fact.fields.end());
-    for (const auto* context : {"event", "state"}) {
+    for (const std::string context : {"event", "state", "subject"}) {
       for (const auto& [id, sentence] : korean().entries(context)) {
         if (id != fact.kind && !id.starts_with(fact.kind + " ")) continue;
         const auto both = id + "\n" + sentence;
         for (std::sregex_iterator at(both.begin(), both.end(), field), end; at != end; ++at) {
           const auto name = at->str(1) + at->str(2);
-          if (!fields.contains(name)) lacking.insert(id + ": " + name);
+          if (!fields.contains(name) && (context != "subject" || name != "machine"))
+            lacking.insert(id + ": " + name);
         }
       }
     }
@@ -179,6 +201,21 @@ class KoreanRuns : public ::testing::Test {
   Problems problems_{"korean"};
   Lacking lacking_;
 };
+
+TEST_F(KoreanRuns, HaveWordsForEachActionAndEachScenarioOfTheLibrary) {
+  catalog_.add_library(LOGQUAKE_SOURCE_DIR + "/scenarios/library");
+  ASSERT_GT(catalog_.library().size(), 100U);
+
+  for (const auto& each : catalog_.library())
+    add_lacking(Phrase::translatable(each.about), lacking_);
+  for (const auto& kit : catalog_.kits()) {
+    for (const auto& each : kit->actions())
+      add_lacking(sim::Invoke{each.name, "x"}.sentence(), lacking_);
+  }
+
+  EXPECT_EQ(lacking_, Lacking());
+  EXPECT_EQ(korean().render(sim::Invoke{"delete-topic", "orders"}.sentence()), "토픽 삭제: orders");
+}
 
 TEST_F(KoreanRuns, HaveWordsForWhatLessonsFind) {
   std::vector<Scenario> scenarios;

@@ -137,7 +137,8 @@ TEST(KoreanCatalogue, HasOneTermForOneThing) {
   const auto data = words_of_data_files();
   for (const auto& each : synonyms) EXPECT_EQ(data.find(each), std::string::npos) << each;
 
-  for (const auto* context : {"", "event", "state", "value", "report", "scene", "playground"}) {
+  for (const auto* context :
+       {"", "event", "state", "subject", "value", "report", "scene", "playground"}) {
     for (const auto& [id, translation] : report::korean().entries(context)) {
       for (const auto& each : synonyms) EXPECT_EQ(translation.find(each), std::string::npos) << id;
     }

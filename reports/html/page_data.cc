@@ -11,6 +11,7 @@
 #include "reports/html/page_fields.h"
 #include "reports/locales/catalogue.h"
 #include "reports/plain_text.h"
+#include "reports/story/older_texts.h"
 #include "reports/story/page_templates.h"
 #include "reports/story/timeline.h"
 #include "reports/story/ways.h"
@@ -86,7 +87,9 @@ class Packer {
       const bool has_sentence = !fact->sentence.starts_with(fact->kind + " ");
       sentences.push_back(has_sentence ? templates_.number_of(kind, fact->sentence, fields) : 0);
       subjects.push_back(templates_.number_of(kind, fact->subject, fields));
-      states.push_back(templates_.number_of(kind, fact->state, fields));
+      // A machine has its own lane, so its states get no strip.
+      const bool is_of_machine = subject_of(*fact).kind == sim::Subject::Kind::machine;
+      states.push_back(is_of_machine ? 0 : templates_.number_of(kind, fact->state, fields));
     }
     columns_.add("fact.id", ids, Form::differences);
     columns_.add("fact.at", times, Form::differences);

@@ -14,8 +14,10 @@
 namespace logquake::sim {
 
 Phrase Invoke::sentence() const {
-  return Phrase("{}{}{}", action.empty() ? Phrase("nothing is invoked") : Phrase(action),
-                argument.empty() ? "" : " ", argument);
+  const auto name = action.empty() ? Phrase("nothing is invoked") : Phrase::translatable(action);
+  // English shows the step as it is typed.
+  return argument.empty() ? name
+                          : Phrase("{}: {}", name, argument).spelt(format("{} {}", name, argument));
 }
 
 void Invoke::strike(const FaultContext& context) const {

@@ -7,6 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/trace/fact.h"
+
 namespace logquake::sim {
 
 /// A kind of fact as it was declared: what files that name facts are checked against.
@@ -14,19 +16,30 @@ struct FactShape {
   std::string kind;
   std::vector<std::string> fields{};  // their names, in the order of the description
   bool has_sentence = false;          // of its own; else the fields are printed
+  bool is_in_strip = false;           // the page draws its state below the machines
 };
+
+namespace detail {
+template <class Fact>
+concept HasSentence = requires(const Fact& fact) {
+  fact.sentence();
+};
+template <class Fact>
+concept HasState = requires(const Fact& fact) {
+  fact.state();
+};
+}  // namespace detail
 
 template <class Fact>
 FactShape shape_of() {
   FactShape shape{.kind = std::string(Fact::kind),
-                  .has_sentence = requires(const Fact& fact){fact.sentence();
-}
-};  // namespace logquake::sim
-Fact fact{};
-auto io = [&shape](std::string_view name, const auto&) { shape.fields.emplace_back(name); };
-fact.io(io);
-if constexpr (requires { fact.follows(io); }) fact.follows(io);
-return shape;
+                  .has_sentence = detail::HasSentence<Fact>,
+                  .is_in_strip = detail::HasState<Fact> && Fact::level >= Level::info};
+  Fact fact{};
+  auto io = [&shape](std::string_view name, const auto&) { shape.fields.emplace_back(name); };
+  fact.io(io);
+  if constexpr (requires { fact.follows(io); }) fact.follows(io);
+  return shape;
 }
 
 template <class... Facts>

@@ -3,6 +3,7 @@ declare module "korean" {
   type Entries = Record<string, string | undefined>;
   export const event: Entries;
   export const state: Entries;
+  export const subject: Entries;
   export const value: Entries;
   export const report: Entries;
   export const scene: Entries;

@@ -1,6 +1,6 @@
 // Korean from the catalogue. The engine translates its own messages; the page translates trace events and its own words.
 
-import { event, state, value } from "korean";
+import { event, state, subject, value } from "korean";
 import { hexadecimal, printed } from "./run";
 
 type Entries = Record<string, string | undefined>;
@@ -32,3 +32,4 @@ function renderer(entries: Entries): (kind: string, field: Fields) => string | n
 
 export const event_in_korean = renderer(event);
 export const state_in_korean = renderer(state);
+export const subject_in_korean = renderer(subject);

@@ -1,5 +1,6 @@
 // What a run tells of things that are no machines: a partition's leader, a group, a task. Each has a state until the next.
 
+import { subject_in_korean } from "./korean";
 import type { Run } from "./run";
 
 export interface Phase {
@@ -27,7 +28,7 @@ export function subjects_of(run: Run): Subject[] {
     // What only the protocol follows, an offset that moves on, would drown what a person follows.
     if (templates[fact] === 0 || run.level(fact) < 2) continue;
     const name = run.subject(fact);
-    if (name === "" || name.startsWith("node ")) continue;
+    if (name === "") continue;
     const is_there = run.header.kinds[run.facts.kind[fact]].ends;
     const machine = is_there ? run.facts.machine[fact] : (machines.get(name.slice(name.lastIndexOf(" ") + 1)) ?? -1);
     const key = `${machine} ${name}`;
@@ -89,6 +90,13 @@ export const short_name = (name: string): string => {
   const own = name.slice(name.indexOf(" ") + 1);
   return own.length > 3 && !own.includes(" ") ? own : name;
 };
+
+/** Returns the name that stands before the strip of `subject`. */
+export function label_of(run: Run, { name, phases: [{ fact }] }: Subject, language: string): string {
+  const field = (key: string): unknown =>
+    key === "machine" ? run.header.machines[run.facts.machine[fact]]?.name : run.field(fact, key);
+  return (language === "ko" && subject_in_korean(run.kind_name(fact), field)) || short_name(name);
+}
 
 /** Those that people speak of first, then those that changed most; of many alike a few. */
 export function most_telling(run: Run, subjects: Subject[], limit: number): Subject[] {

@@ -1,6 +1,6 @@
 // Where things stand on the canvas. Time runs to the right, or down on a narrow screen; machines stand across.
 
-import { short_name } from "../data/subjects";
+import { label_of } from "../data/subjects";
 import type { Page } from "../page";
 import type { Scale } from "./scale";
 
@@ -131,7 +131,7 @@ export function frame_of(page: Page, canvas: HTMLCanvasElement, down: boolean, h
     return Math.max(40, ...names.map((name) => context.measureText(name).width));
   };
   const lanes = page.lanes.value.map((lane) => lane.name);
-  const subjects = page.subjects.value.map((subject) => short_name(subject.name));
+  const subjects = page.subjects.value.map((subject) => label_of(page.run, subject, page.language.value));
   const room = down ? 110 : Math.min(200, width / 6);
   const names = Math.max(Math.min(widest(lanes, 12), room), down ? 0 : Math.min(widest(subjects, 11), room, 150));
   return new Frame(

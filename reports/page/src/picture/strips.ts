@@ -2,7 +2,7 @@
 
 import { state_in_korean } from "../data/korean";
 import type { Event } from "../data/run";
-import { type Phase, short_name } from "../data/subjects";
+import { label_of, type Phase } from "../data/subjects";
 import type { Pen } from "./pen";
 import type { Frame } from "./frame";
 import type { Page } from "../page";
@@ -63,8 +63,8 @@ export function draw_strip_names({ context, frame, colours, page }: Pen): void {
   context.font = `11px ${font}`;
   context.textAlign = "right";
   context.fillStyle = colours.soft;
-  page.subjects.value.slice(0, frame.strips).forEach(({ name }, index) => {
-    const short = shortened(context, short_name(name), frame.start - 14);
+  page.subjects.value.slice(0, frame.strips).forEach((subject, index) => {
+    const short = shortened(context, label_of(page.run, subject, page.language.value), frame.start - 14);
     context.fillText(short, frame.start - 10, frame.strip(index) + 8);
   });
   context.textAlign = "left";
