@@ -72,7 +72,7 @@ const Step* writer_of(const report::EffectPlace& place, const std::vector<Step>&
              step.kind != Step::Kind::commit && step.kind != Step::Kind::sink;
     if (place.kind == Kind::stub)
       return step.kind == Step::Kind::call &&
-             place.name.starts_with(format("{} ", topic_part(step.peer)));
+             place.name.starts_with(format("{} ", without_number(step.peer)));
     // "shop.orders", or "shop.orders on database-2".
     const auto table = config::captured(place.name, R"(([^. ]+)(?: on \S+)?$)");
     if (place.kind == Kind::table)

@@ -155,7 +155,7 @@ class InputCampaign {
     for (const auto& step : attacks.steps()) {
       const auto peer = step.kind == Step::Kind::reply ? "client"
                         : step.peer.ends_with("-1") || step.peer == step.node
-                            ? std::string(topic_part(step.peer))
+                            ? std::string(without_number(step.peer))
                             : step.peer;
       tested_.steps.push_back(step.kind == Step::Kind::fetch
                                   ? TestedStep{peer, step.program, step.title}

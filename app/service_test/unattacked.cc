@@ -22,8 +22,8 @@ std::vector<std::string> unattacked_parts(const std::vector<Step>& steps, const 
     if (step.kind == Step::Kind::source || step.kind == Step::Kind::stream)
       add_once(parts, format("faults of {} other than a kill: `hunt` tries those", step.program));
     for (const auto& program : tables_at(scenario, "program")) {
-      if (effects::is_spared(program) && topic_part(step.peer) == text_at(program, "name"))
-        add_once(parts, format("a crash of {}, which faults spare", topic_part(step.peer)));
+      if (effects::is_spared(program) && without_number(step.peer) == text_at(program, "name"))
+        add_once(parts, format("a crash of {}, which faults spare", without_number(step.peer)));
     }
   }
   for (const auto& service : tables_at(scenario, "service"))

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "models/broker/group_facts.h"
+#include "models/protocol/ids.h"
 #include "sim/base/format.h"
 
 namespace logquake::kafka {
@@ -16,9 +17,9 @@ struct ConsumerShare {
   std::int32_t epoch = 0;
   bool is_classic = false;
   std::vector<std::string> topics{};  // subscribed
-  std::vector<std::string> assigned{};
-  std::vector<std::string> revoking{};
-  std::vector<std::string> target{};
+  std::vector<TopicPartition> assigned{};
+  std::vector<TopicPartition> revoking{};
+  std::vector<TopicPartition> target{};
   bool operator==(const ConsumerShare&) const = default;
   LOGQUAKE_FIELDS(member, epoch, is_classic, topics, assigned, revoking, target);
 };
@@ -29,14 +30,14 @@ struct ConsumerGroupUpdated {
   static constexpr sim::Level level = sim::Level::debug;
   std::string group{};
   BrokerId coordinator{};
-  std::string partition{};  // of __consumer_offsets
+  TopicPartition partition{};  // of __consumer_offsets
   LeaderEpoch loaded_in{};
   std::int32_t epoch = 0;
   std::int32_t assignment_epoch = 0;
   std::vector<ConsumerShare> members{};
   std::int32_t session_timeout_ms = 0;
-  std::string assignor{};                 // only if it has just computed the target
-  std::vector<std::string> assignable{};  // the partitions that it was given
+  std::string assignor{};                    // only if it has just computed the target
+  std::vector<TopicPartition> assignable{};  // the partitions that it was given
   LOGQUAKE_FIELDS(group, coordinator, partition, loaded_in, epoch, assignment_epoch, members,
                   session_timeout_ms, assignor, assignable);
   std::string sentence() const {
@@ -64,7 +65,7 @@ struct MemberCommitAdmitted {
   BrokerId coordinator{};
   std::string member{};
   std::int32_t epoch = 0;
-  std::vector<std::string> partitions{};
+  std::vector<TopicPartition> partitions{};
   LOGQUAKE_FIELDS(group, coordinator, member, epoch, partitions);
   std::string sentence() const {
     return format("group {} accepts offsets from {} at member epoch {}", group, member, epoch);

@@ -16,7 +16,7 @@ namespace logquake::kafka {
 struct PartitionFailed {
   static constexpr std::string_view kind = "broker.partition-failed";
   static constexpr sim::Level level = sim::Level::info;
-  std::string partition;
+  TopicPartition partition;
   BrokerId broker;
   BrokerId leader;
   Offset log_end;

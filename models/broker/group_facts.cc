@@ -30,7 +30,7 @@ std::string GroupAssigned::sentence() const {
       logquake::format("group {} assigns its partitions in generation {}:", group, generation);
   for (const auto& share : shares) {
     text += logquake::format(" {} has", share.client_id);
-    for (const auto& partition : share.partitions) text += " " + partition;
+    for (const auto& partition : share.partitions) text += " " + to_string(partition);
     text += share.partitions.empty() ? " nothing;" : ";";
   }
   text.pop_back();

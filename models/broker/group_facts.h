@@ -17,7 +17,7 @@ struct OffsetCommitted {
   static constexpr std::string_view kind = "broker.offset-committed";
   static constexpr sim::Level level = sim::Level::debug;
   std::string group;
-  std::string partition;
+  TopicPartition partition;
   BrokerId coordinator;
   Offset offset;
   LOGQUAKE_FIELDS(group, partition, coordinator, offset);
@@ -83,8 +83,7 @@ struct GroupMemberReplaced {
 struct AssignedShare {
   std::string member;
   std::string client_id;
-  std::vector<std::string>
-      partitions;  // "orders-0"; empty also where the assignment is no consumer's
+  std::vector<TopicPartition> partitions;  // empty where the assignment is no consumer's
   LOGQUAKE_FIELDS(member, client_id, partitions);
 };
 
@@ -109,7 +108,7 @@ struct GroupAssigned {
 
 struct LoadedOffset {
   std::string group;
-  std::string partition;
+  TopicPartition partition;
   Offset offset;
   LOGQUAKE_FIELDS(group, partition, offset);
 };
@@ -119,7 +118,7 @@ struct GroupsLoaded {
   static constexpr std::string_view kind = "group.loaded";
   static constexpr sim::Level level = sim::Level::info;
   BrokerId coordinator;
-  std::string partition;
+  TopicPartition partition;
   LeaderEpoch epoch;
   std::int32_t groups = 0;
   std::int32_t offsets = 0;
@@ -137,7 +136,7 @@ struct GroupsUnloaded {
   static constexpr std::string_view kind = "group.unloaded";
   static constexpr sim::Level level = sim::Level::debug;
   BrokerId coordinator;
-  std::string partition;
+  TopicPartition partition;
   LeaderEpoch epoch;
   LOGQUAKE_FIELDS(coordinator, partition, epoch);
   std::string sentence() const;
@@ -176,7 +175,7 @@ struct OffsetExpired {
   static constexpr sim::Level level = sim::Level::info;
   std::string group;
   BrokerId coordinator;
-  std::string partition;
+  TopicPartition partition;
   Offset offset;
   std::string group_state;
   LOGQUAKE_FIELDS(group, coordinator, partition, offset, group_state);
@@ -189,7 +188,7 @@ struct OffsetDeleted {
   static constexpr sim::Level level = sim::Level::info;
   std::string group;
   BrokerId coordinator;
-  std::string partition;
+  TopicPartition partition;
   Offset offset;
   LOGQUAKE_FIELDS(group, coordinator, partition, offset);
   std::string sentence() const;

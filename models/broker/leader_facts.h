@@ -16,7 +16,7 @@ namespace logquake::kafka {
 struct IsrChangeAbandoned {
   static constexpr std::string_view kind = "broker.isr-change-abandoned";
   static constexpr sim::Level level = sim::Level::info;
-  std::string partition;
+  TopicPartition partition;
   BrokerId leader;
   LeaderEpoch epoch;
   std::string controller;  // its machine

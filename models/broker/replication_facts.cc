@@ -7,7 +7,9 @@ namespace logquake::kafka {
 
 namespace {
 
-std::string of_partition(const std::string& partition) { return format("partition {}", partition); }
+std::string of_partition(const TopicPartition& partition) {
+  return format("partition {}", partition);
+}
 std::string leadership(BrokerId leader, LeaderEpoch epoch, const std::vector<BrokerId>& isr) {
   return format("leader {}, epoch {}, isr {}", leader == no_broker ? "none" : format("{}", leader),
                 epoch, text_of_list(isr));

@@ -19,7 +19,7 @@ std::string text_of_list(const std::vector<BrokerId>& brokers);
 struct LeaderElected {
   static constexpr std::string_view kind = "broker.leader-elected";
   static constexpr sim::Level level = sim::Level::info;
-  std::string partition;
+  TopicPartition partition;
   BrokerId leader;  // -1: nobody
   LeaderEpoch epoch;
   std::vector<BrokerId> isr;
@@ -41,7 +41,7 @@ struct LeaderElected {
 struct BecameLeader {
   static constexpr std::string_view kind = "broker.became-leader";
   static constexpr sim::Level level = sim::Level::debug;
-  std::string partition;
+  TopicPartition partition;
   BrokerId leader;
   LeaderEpoch epoch;
   std::vector<BrokerId> isr;
@@ -57,7 +57,7 @@ struct BecameLeader {
 struct BecameFollower {
   static constexpr std::string_view kind = "broker.became-follower";
   static constexpr sim::Level level = sim::Level::debug;
-  std::string partition;
+  TopicPartition partition;
   BrokerId broker;
   BrokerId leader;  // -1: nobody leads
   LeaderEpoch epoch;
@@ -71,7 +71,7 @@ struct ReplicaDeleted {
   static constexpr std::string_view kind = "broker.replica-deleted";
   static constexpr sim::Level level = sim::Level::debug;
   BrokerId broker;
-  std::string partition;
+  TopicPartition partition;
   LOGQUAKE_FIELDS(broker, partition);
   std::string sentence() const;
 };
@@ -80,7 +80,7 @@ struct ReplicaDeleted {
 struct IsrAltered {
   static constexpr std::string_view kind = "controller.isr-altered";
   static constexpr sim::Level level = sim::Level::debug;
-  std::string partition;
+  TopicPartition partition;
   BrokerId leader;
   LeaderEpoch epoch;
   std::vector<BrokerId> isr;
@@ -93,7 +93,7 @@ struct IsrAltered {
 struct IsrShrank {
   static constexpr std::string_view kind = "broker.isr-shrank";
   static constexpr sim::Level level = sim::Level::info;
-  std::string partition;
+  TopicPartition partition;
   BrokerId leader;
   LeaderEpoch epoch;
   std::vector<BrokerId> isr;  // what is left
@@ -108,7 +108,7 @@ struct IsrShrank {
 struct IsrExpanded {
   static constexpr std::string_view kind = "broker.isr-expanded";
   static constexpr sim::Level level = sim::Level::info;
-  std::string partition;
+  TopicPartition partition;
   BrokerId leader;
   LeaderEpoch epoch;
   std::vector<BrokerId> isr;
@@ -127,7 +127,7 @@ struct IsrExpanded {
 struct HighWatermarkAdvanced {
   static constexpr std::string_view kind = "broker.high-watermark-advanced";
   static constexpr sim::Level level = sim::Level::debug;
-  std::string partition;
+  TopicPartition partition;
   BrokerId leader;
   LeaderEpoch epoch;
   Offset offset;
@@ -142,7 +142,7 @@ struct HighWatermarkAdvanced {
 struct FollowerHighWatermarkMoved {
   static constexpr std::string_view kind = "broker.follower-high-watermark-moved";
   static constexpr sim::Level level = sim::Level::trace;
-  std::string partition;
+  TopicPartition partition;
   BrokerId broker;
   LeaderEpoch epoch;  // in which it follows
   Offset offset;
@@ -155,7 +155,7 @@ struct FollowerHighWatermarkMoved {
 struct LogTruncated {
   static constexpr std::string_view kind = "broker.truncated";
   static constexpr sim::Level level = sim::Level::info;
-  std::string partition;
+  TopicPartition partition;
   BrokerId broker;
   LeaderEpoch epoch;  // the leader epoch in which it does so
   Offset to;
@@ -174,7 +174,7 @@ struct LogTruncated {
 struct ProduceAcknowledged {
   static constexpr std::string_view kind = "broker.produce-acknowledged";
   static constexpr sim::Level level = sim::Level::debug;
-  std::string partition;
+  TopicPartition partition;
   BrokerId leader;
   LeaderEpoch epoch;
   Offset base_offset;
@@ -188,7 +188,7 @@ struct ProduceAcknowledged {
 struct ProduceRefused {
   static constexpr std::string_view kind = "broker.produce-refused";
   static constexpr sim::Level level = sim::Level::debug;
-  std::string partition;
+  TopicPartition partition;
   BrokerId broker;
   std::string error;               // "NOT_ENOUGH_REPLICAS"
   bool appended = false;           // the record is in the log all the same: the outcome is open

@@ -25,7 +25,7 @@ std::string RequestFailed::sentence() const {
   if (!partitions.empty())
     request +=
         " for " + (partitions.size() > most_listed ? format("{} partitions", partitions.size())
-                                                   : joined(partitions));
+                                                   : to_string(partitions));
   const auto late = delay > Duration::zero() ? " after " + logquake::to_text(delay) : "";
   if (drop == "response") return format("{} drops its response to {} (injected)", node, request);
   if (drop == "request")

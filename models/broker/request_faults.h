@@ -28,9 +28,9 @@ struct RequestFailed {
   std::string client;
   ErrorCode error{};
   Duration delay{};
-  std::string drop{};                     // "request", "response", "connection" or empty
-  std::vector<std::string> partitions{};  // of a Produce or Fetch
-  bool is_held = false;                   // `delay` comes before the execution; not hashed
+  std::string drop{};                        // "request", "response", "connection" or empty
+  std::vector<TopicPartition> partitions{};  // of a Produce or Fetch
+  bool is_held = false;                      // `delay` comes before the execution; not hashed
   LOGQUAKE_FIELDS(node, api, client, error, delay, drop, partitions);
   std::string sentence() const;
 };

@@ -20,7 +20,7 @@ struct LogLoaded {
   static constexpr std::string_view kind = "broker.log-loaded";
   static constexpr sim::Level level = sim::Level::debug;
   BrokerId broker;
-  std::string partition;
+  TopicPartition partition;
   Offset log_start;
   Offset log_end;
   Offset high_watermark;         // the checkpoint's, clamped
@@ -36,7 +36,7 @@ struct LogLoaded {
 struct BatchAppended {
   static constexpr std::string_view kind = "broker.batch-appended";
   static constexpr sim::Level level = sim::Level::debug;
-  std::string partition;
+  TopicPartition partition;
   BrokerId broker;
   bool as_leader = false;
   LeaderEpoch epoch;  // the batch's own: that of the leader who wrote it first
@@ -58,7 +58,7 @@ struct BatchAppended {
 struct LogStartMoved {
   static constexpr std::string_view kind = "broker.log-start-moved";
   static constexpr sim::Level level = sim::Level::debug;
-  std::string partition;
+  TopicPartition partition;
   BrokerId broker;
   Offset log_start;
   Offset high_watermark;
@@ -71,7 +71,7 @@ struct LogRecovered {
   static constexpr std::string_view kind = "broker.log-recovered";
   static constexpr sim::Level level = sim::Level::info;
   BrokerId broker;
-  std::string partition;
+  TopicPartition partition;
   Offset recovery_point{};  // trusted below
   Offset log_end{};         // what is left
   std::int64_t dropped_bytes = 0;
@@ -97,7 +97,7 @@ struct TopicIdDiffers {
   static constexpr std::string_view kind = "broker.topic-id-differs";
   static constexpr sim::Level level = sim::Level::info;
   BrokerId broker;
-  std::string partition;
+  TopicPartition partition;
   std::string file;
   std::string stored;
   std::string ordered;
@@ -110,7 +110,7 @@ struct SegmentRolled {
   static constexpr std::string_view kind = "broker.segment-rolled";
   static constexpr sim::Level level = sim::Level::debug;
   BrokerId broker;
-  std::string partition;
+  TopicPartition partition;
   Offset base_offset;
   LOGQUAKE_FIELDS(broker, partition, base_offset);
   std::string sentence() const;
@@ -121,7 +121,7 @@ struct SegmentDeleted {
   static constexpr std::string_view kind = "broker.segment-deleted";
   static constexpr sim::Level level = sim::Level::info;
   BrokerId broker;
-  std::string partition;
+  TopicPartition partition;
   Offset base_offset;
   Offset end_offset;
   Offset high_watermark;
@@ -152,7 +152,7 @@ struct LogCleaned {
   static constexpr std::string_view kind = "broker.log-cleaned";
   static constexpr sim::Level level = sim::Level::info;
   BrokerId broker;
-  std::string partition;
+  TopicPartition partition;
   Offset first_dirty;  // the part from here on had not been cleaned before
   Offset end;          // below it the newest record of each key is left
   Offset high_watermark;
@@ -174,7 +174,7 @@ struct LogUncleanable {
   static constexpr std::string_view kind = "broker.log-uncleanable";
   static constexpr sim::Level level = sim::Level::info;
   BrokerId broker;
-  std::string partition;
+  TopicPartition partition;
   std::string why;
   LOGQUAKE_FIELDS(broker, partition, why);
   std::string sentence() const;
@@ -185,7 +185,7 @@ struct LogFlushed {
   static constexpr std::string_view kind = "broker.log-flushed";
   static constexpr sim::Level level = sim::Level::trace;
   BrokerId broker;
-  std::string partition;
+  TopicPartition partition;
   Offset recovery_point;
   LOGQUAKE_FIELDS(broker, partition, recovery_point);
   std::string sentence() const;
@@ -196,7 +196,7 @@ struct DuplicateBatch {
   static constexpr std::string_view kind = "broker.duplicate-batch";
   static constexpr sim::Level level = sim::Level::debug;
   BrokerId broker;
-  std::string partition;
+  TopicPartition partition;
   ProducerId producer_id;
   std::int32_t base_sequence = -1;
   Offset base_offset;

@@ -85,7 +85,7 @@ struct TopicGrown {
 struct ReplicasAssigned {
   static constexpr std::string_view kind = "controller.replicas-assigned";
   static constexpr sim::Level level = sim::Level::info;
-  std::string partition;
+  TopicPartition partition;
   std::vector<BrokerId> replicas;
   std::vector<BrokerId> adding;
   std::vector<BrokerId> removing;

@@ -7,10 +7,7 @@ namespace logquake::kafka::client {
 namespace {
 
 std::string listed(const std::vector<TopicPartition>& partitions) {
-  std::string text;
-  for (const auto& partition : partitions)
-    text += (text.empty() ? "" : ", ") + to_string(partition);
-  return text.empty() ? "no partitions" : text;
+  return partitions.empty() ? "no partitions" : to_string(partitions);
 }
 
 std::string of_consumer(const std::string& client) {

@@ -9,7 +9,8 @@
 namespace logquake::connect {
 namespace {
 
-std::string text_of_records(const std::string& partition, std::int64_t first, std::int64_t last) {
+std::string text_of_records(const kafka::TopicPartition& partition, std::int64_t first,
+                            std::int64_t last) {
   return first == last ? format("offset {} of {}", first, partition)
                        : format("offsets {} to {} of {}", first, last, partition);
 }
@@ -191,7 +192,7 @@ std::string SourceOffsetLoaded::sentence() const {
 
 std::string SinkPartitionsAssigned::sentence() const {
   return format("task {}-{} reads {}", connector, task,
-                partitions.empty() ? "no partition" : joined(partitions));
+                partitions.empty() ? "no partition" : kafka::to_string(partitions));
 }
 
 std::string SinkPut::sentence() const {

@@ -12,6 +12,7 @@
 #include <string_view>
 #include <vector>
 
+#include "models/protocol/ids.h"
 #include "sim/base/time.h"
 #include "sim/trace/fact.h"
 #include "sim/trace/fact_list.h"
@@ -260,7 +261,7 @@ struct RecordProduced {
   static constexpr sim::Level level = sim::Level::debug;
   std::string connector{};
   std::int32_t task = 0;
-  std::string partition{};  // "my_topic_users-0"
+  kafka::TopicPartition partition{};
   std::int64_t offset = 0;
   std::string source_partition{};
   std::string source_offset{};
@@ -324,7 +325,7 @@ struct SinkPartitionsAssigned {
   static constexpr sim::Level level = sim::Level::debug;
   std::string connector{};
   std::int32_t task = 0;
-  std::vector<std::string> partitions{};
+  std::vector<kafka::TopicPartition> partitions{};
   LOGQUAKE_FIELDS(connector, task, partitions);
   std::string sentence() const;
   std::string subject() const;
@@ -338,7 +339,7 @@ struct SinkPut {
   static constexpr sim::Level level = sim::Level::debug;
   std::string connector{};
   std::int32_t task = 0;
-  std::string partition{};
+  kafka::TopicPartition partition{};
   std::int64_t first = 0;
   std::int64_t last = 0;
   std::int64_t records = 0;
@@ -353,7 +354,7 @@ struct SinkPutCompleted {
   static constexpr sim::Level level = sim::Level::debug;
   std::string connector{};
   std::int32_t task = 0;
-  std::string partition{};
+  kafka::TopicPartition partition{};
   std::int64_t first = 0;
   std::int64_t last = 0;
   std::int64_t records = 0;
@@ -381,7 +382,7 @@ struct SinkOffsetsCommitted {
   std::string connector{};
   std::int32_t task = 0;
   std::string group{};
-  std::string partition{};
+  kafka::TopicPartition partition{};
   std::int64_t offset = 0;  // of the next record
   LOGQUAKE_FIELDS(connector, task, group, partition, offset);
   std::string sentence() const;
@@ -411,7 +412,7 @@ struct SinkRecordSkipped {
   static constexpr sim::Level level = sim::Level::debug;
   std::string connector{};
   std::int32_t task = 0;
-  std::string partition{};
+  kafka::TopicPartition partition{};
   std::int64_t offset = 0;
   std::string stage{};  // "KEY_CONVERTER", "VALUE_CONVERTER", "TRANSFORMATION", "TASK_PUT"
   std::string by{};     // the transformation's alias, or the class
@@ -427,7 +428,7 @@ struct DeadLetterAnswered {
   static constexpr sim::Level level = sim::Level::debug;
   std::string connector{};
   std::int32_t task = 0;
-  std::string partition{};  // of the record
+  kafka::TopicPartition partition{};  // of the record
   std::int64_t offset = 0;
   std::string topic{};  // of the dead letters
   std::string error{};  // empty: it is written

@@ -100,7 +100,7 @@ struct BrokerStateChanged {
 struct ElrChanged {
   static constexpr std::string_view kind = "kraft.elr-changed";
   static constexpr sim::Level level = sim::Level::info;
-  std::string partition{};
+  TopicPartition partition{};
   std::vector<BrokerId> elr{};
   LOGQUAKE_FIELDS(partition, elr);
   std::string sentence() const {

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <limits>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -40,6 +41,8 @@ inline constexpr std::int32_t no_authorized_operations = std::numeric_limits<std
 struct TopicPartition {
   std::string topic{};
   std::int32_t partition = 0;
+  /// The default value stands for no partition, and is printed as empty text.
+  constexpr bool empty() const { return topic.empty() && partition == 0; }
   constexpr bool operator==(const TopicPartition& other) const {
     return partition == other.partition && same_text(topic, other.topic);
   }
@@ -48,6 +51,8 @@ struct TopicPartition {
   }
 };
 std::string to_string(const TopicPartition& partition);
+/// Returns "orders-0, orders-1".
+std::string to_string(std::span<const TopicPartition> partitions);
 /// Reads "orders-0"; nothing where the text is no partition's name.
 std::optional<TopicPartition> parse_topic_partition(std::string_view text);
 

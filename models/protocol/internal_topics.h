@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "models/protocol/ids.h"
 #include "models/protocol/java_hash.h"
 
 namespace logquake::kafka {
@@ -19,6 +20,11 @@ constexpr bool is_internal(std::string_view topic) {
 constexpr std::int32_t partition_of_group(std::string_view group, std::int32_t partitions) {
   const std::int64_t hash = java_string_hash(group);
   return hash == INT32_MIN ? 0 : static_cast<std::int32_t>((hash < 0 ? -hash : hash) % partitions);
+}
+
+/// Returns the partition of __consumer_offsets that holds `group`, if that topic has `partitions`.
+inline TopicPartition offsets_partition(std::string_view group, std::int32_t partitions) {
+  return {std::string(offsets_topic), partition_of_group(group, partitions)};
 }
 
 }  // namespace logquake::kafka

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "models/protocol/ids.h"
 #include "sim/base/describe.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
@@ -27,7 +28,7 @@ struct InstanceReady {
 
 /// The record that a listener's work is about. For a request or a job, `partition` is empty.
 struct WorkRecord {
-  std::string partition{};
+  kafka::TopicPartition partition{};
   std::int64_t offset = -1;
 };
 
@@ -89,7 +90,7 @@ struct RecordHandled {
   static constexpr sim::Level level = sim::Level::debug;
   std::string service{};
   std::string group{};
-  std::string partition{};
+  kafka::TopicPartition partition{};
   std::int64_t offset = 0;
   std::string outcome{};  // "done", "skipped" or "dead-lettered"
   std::string why{};
@@ -110,10 +111,10 @@ struct ListenerRewound {
   static constexpr sim::Level level = sim::Level::info;
   std::string service{};
   std::string group{};
-  std::vector<std::string> partitions{};
+  std::vector<kafka::TopicPartition> partitions{};
   LOGQUAKE_FIELDS(service, group, partitions);
   std::string sentence() const {
-    return format("{} reads {} again from the beginning", service, joined(partitions));
+    return format("{} reads {} again from the beginning", service, kafka::to_string(partitions));
   }
 };
 

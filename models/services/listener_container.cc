@@ -126,10 +126,9 @@ class Container {
     const auto text = [](const std::optional<Bytes>& bytes) {
       return bytes ? std::string(text_of(*bytes)) : "";
     };
-    const auto partition = to_string(record.partition);
-    Work work(instance_, format("{} at {}", partition, record.offset),
+    Work work(instance_, format("{} at {}", record.partition, record.offset),
               fields_in(text(record.record.value)));
-    work.record = {partition, record.offset.value()};
+    work.record = {record.partition, record.offset.value()};
     work.circumstances.insert({{"key", text(record.record.key)},
                                {"value", text(record.record.value)},
                                {"partition", std::to_string(record.partition.partition)},
@@ -142,7 +141,8 @@ class Container {
     };
     if (transactions_) work.transaction = &transactions_->begin();
     const auto done = work.perform(listener_.handler);
-    RecordHandled handled{instance_.service.name, group_, partition, record.offset.value(), "done"};
+    RecordHandled handled{instance_.service.name, group_, record.partition, record.offset.value(),
+                          "done"};
     handled.was_ignored = work.was_ignored;
     handled.has_queried = work.has_queried;
     handled.repeated_after = note_attempt(record, work, done);
@@ -209,7 +209,7 @@ class Container {
     ListenerRewound rewound{instance_.service.name, group_};
     for (const auto& [partition, offset] : *beginnings) {
       offsets[partition] = {offset};
-      rewound.partitions.push_back(to_string(partition));
+      rewound.partitions.push_back(partition);
     }
     for (const auto& [partition, offset] : *beginnings) (void)consumer_.seek(partition, offset);
     if (!consumer_.commit_sync(offsets)) return;

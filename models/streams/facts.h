@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "models/protocol/ids.h"
 #include "sim/base/describe.h"
 #include "sim/base/format.h"
 #include "sim/base/hash.h"
@@ -67,8 +68,8 @@ struct TaskAssigned {
   std::string task{};
   std::int64_t life = 0;
   std::string instance{};
-  std::string client{};                   // what the ids of its thread's clients begin with
-  std::vector<std::string> changelogs{};  // partitions
+  std::string client{};  // what the ids of its thread's clients begin with
+  std::vector<kafka::TopicPartition> changelogs{};
   LOGQUAKE_FIELDS(application, task, life, instance, client, changelogs);
   std::string sentence() const {
     return format("{} is assigned task {} of {}", instance, task, application);
@@ -83,8 +84,8 @@ constexpr std::uint64_t digest_of_entry(std::int64_t key, std::int64_t value) {
 struct StoreRestored {
   static constexpr std::string_view kind = "streams.store-restored";
   static constexpr sim::Level level = sim::Level::debug;
-  std::int64_t life = 0;    // zero for a standby
-  std::string changelog{};  // the partition
+  std::int64_t life = 0;  // zero for a standby
+  kafka::TopicPartition changelog{};
   std::int64_t to = 0;      // the next offset
   std::int64_t digest = 0;  // 1 and its entries for a key-value store, else zero
   LOGQUAKE_FIELDS(life, changelog, to, digest);
@@ -135,7 +136,7 @@ struct RecordTaken {
   static constexpr std::string_view kind = "streams.record-taken";
   static constexpr sim::Level level = sim::Level::debug;
   std::int64_t life = 0;
-  std::string partition{};
+  kafka::TopicPartition partition{};
   std::int64_t offset = 0;
   std::int64_t timestamp = 0;
   std::int64_t stream_time = 0;  // with this record

@@ -71,7 +71,7 @@ void LedgerOracle::watch(sim::Simulation& simulation) {
 
 void LedgerOracle::on_record_fact(const sim::TraceEvent& event) {
   const std::string node(event.node_name);
-  const auto process = [&](const std::string& reader, const std::string& partition,
+  const auto process = [&](const std::string& reader, const kafka::TopicPartition& partition,
                            std::int64_t offset) {
     const auto value = fetched_[{node, partition, offset}];
     ++processed_[reader][value];
@@ -83,7 +83,7 @@ void LedgerOracle::on_record_fact(const sim::TraceEvent& event) {
     auto& leader = leaders_[led->partition];
     if (led->epoch.value() >= leader.first) leader = {led->epoch.value(), node};
   } else if (const auto* got = event.as<kafka::client::RecordDelivered>()) {
-    fetched_[{node, to_string(got->partition), got->offset.value()}] = got->value_digest;
+    fetched_[{node, got->partition, got->offset.value()}] = got->value_digest;
     if (got->group == "billing") ++processed_["polls of billing"][got->value_digest];
   } else if (const auto* done = event.as<scenario::RecordProcessed>()) {
     process("group billing", done->partition, done->offset.value());
@@ -100,7 +100,7 @@ void LedgerOracle::on_other_fact(const sim::TraceEvent& event) {
   if (const auto* started = event.as<database::ServerStarted>()) {
     engines_[std::string(event.node_name)] = started->engine;
   } else if (const auto* cleaned = event.as<kafka::LogCleaned>()) {
-    if (!cleaned->partition.starts_with("orders-")) return;
+    if (cleaned->partition.topic != "orders") return;
     visit_values(cleaned->input, [&](std::int64_t value, kafka::Offset offset) {
       for (const auto& [first, last] : cleaned->removed) {
         if (first <= offset && offset <= last) compacted_[value].insert(offset.value());
@@ -129,11 +129,11 @@ void LedgerOracle::count_topics(sim::Simulation& simulation) {
   Times stored;
   auto written = compacted_;
   for (const auto& [partition, leader] : leaders_) {
-    if (!partition.starts_with("orders-")) continue;
+    if (partition.topic != "orders") continue;
     auto& node = *simulation.find_node(leader.second);
     if (simulation.state_of(node.id()) == sim::Simulation::NodeState::down) return;
     for (const auto& path : node.disk().list("")) {
-      if (!path.ends_with(".log") || path.find("/" + partition + "/") == std::string::npos)
+      if (!path.ends_with(".log") || path.find(format("/{}/", partition)) == std::string::npos)
         continue;
       const auto bytes = node.disk().open(path, sim::Open::existing).value().read_all().value();
       visit_values(bytes, [&](std::int64_t value, kafka::Offset offset) {

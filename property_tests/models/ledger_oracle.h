@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "models/database/storage/engine.h"
+#include "models/protocol/ids.h"
 #include "sim/simulation.h"
 
 namespace logquake::property {
@@ -44,10 +45,12 @@ class LedgerOracle {
   void count_queue();
   OracleCounts count_orders(const Times& times) const;
 
-  std::vector<std::int64_t> acknowledged_;                      // of the topic "orders"
-  std::map<std::string, std::pair<int, std::string>> leaders_;  // epoch and node, by partition
-  std::map<std::tuple<std::string, std::string, std::int64_t>, std::int64_t> fetched_;  // by node
-  std::map<std::string, Times> processed_;                                              // by reader
+  std::vector<std::int64_t> acknowledged_;  // of the topic "orders"
+  std::map<kafka::TopicPartition, std::pair<int, std::string>>
+      leaders_;  // epoch and node, by partition
+  std::map<std::tuple<std::string, kafka::TopicPartition, std::int64_t>, std::int64_t>
+      fetched_;                                 // by node
+  std::map<std::string, Times> processed_;      // by reader
   std::map<std::int64_t, std::int64_t> taken_;  // the value that a Streams task has in hand
   std::set<std::string> ids_;                   // that shop.items ever had
   std::map<std::string, std::weak_ptr<const database::Engine>> engines_;

@@ -22,9 +22,9 @@ std::string broker_node(kafka::BrokerId broker);
 
 std::optional<kafka::BrokerId> broker_of_node(std::string_view node);
 
-/// "orders" of "orders-0".
-inline std::string_view topic_part(std::string_view partition) {
-  return partition.substr(0, partition.rfind('-'));
+/// Returns "app" for the node "app-2".
+inline std::string_view without_number(std::string_view name) {
+  return name.substr(0, name.rfind('-'));
 }
 
 /// Why a client's process exits if it was told to stop.

@@ -18,7 +18,7 @@ struct BatchAcknowledgedOutside {
   static constexpr std::string_view kind = "outside.batch-acknowledged";
   static constexpr sim::Level level = sim::Level::debug;
   std::string client;
-  std::string partition;
+  kafka::TopicPartition partition;
   kafka::Offset offset;  // of its first record
   LOGQUAKE_FIELDS(client, partition, offset);
   std::string sentence() const {

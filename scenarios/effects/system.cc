@@ -29,7 +29,7 @@ class EffectsPart : public Part {
     auto table = root.table("effects");
     if (!table) return;
     plan_ = effects::read_effects_plan(*table);
-    setup.node_names.emplace(topic_part(test_client_node));
+    setup.node_names.emplace(without_number(test_client_node));
     const auto& programs = programs_in(setup);
     if (programs.empty())
       root.fail("effects", "expected a [[program]] to send the inputs to, found none");
@@ -56,7 +56,7 @@ class EffectsPart : public Part {
     return plan_ ? std::vector{effects::effects_checker(*plan_)} : std::vector<CheckerFactory>();
   }
   void add_targets(FaultTargets& targets) const override {
-    if (plan_) add_bystanders(targets, std::string(topic_part(test_client_node)), 1);
+    if (plan_) add_bystanders(targets, std::string(without_number(test_client_node)), 1);
   }
   // Only an upper bound: the world decides when to stop waiting.
   Duration further_settle() const override { return plan_ ? 20min : 0min; }

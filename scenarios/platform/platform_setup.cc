@@ -64,7 +64,7 @@ void PlatformSetup::refuse_equal_names(TableReader& root) const {
     if (part->stage() == Part::Stage::servers) part->add_targets(servers);
   }
   auto taken = shared_->node_names;
-  for (const auto& target : servers.nodes) taken.emplace(topic_part(target.node));
+  for (const auto& target : servers.nodes) taken.emplace(without_number(target.node));
   for (const auto& type : workload_types()) taken.insert(type.client);
   for (const auto& system : *systems_) {
     const auto* list = root.table_value().find(system.named_table);

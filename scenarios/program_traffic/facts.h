@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "models/protocol/ids.h"
 #include "models/protocol/record.h"
 #include "sim/base/format.h"
 #include "sim/trace/fact.h"
@@ -59,7 +60,7 @@ struct OffsetFetched {
   static constexpr sim::Level level = sim::Level::debug;
   std::string program{};
   std::string group{};
-  std::string partition{};
+  kafka::TopicPartition partition{};
   std::int64_t offset = 0;  // -1: the group has none
   LOGQUAKE_FIELDS(program, group, partition, offset);
   std::string sentence() const {
@@ -75,7 +76,7 @@ struct FetchStarted {
   static constexpr std::string_view kind = "traffic.fetch-started";
   static constexpr sim::Level level = sim::Level::debug;
   std::string program{};
-  std::string partition{};
+  kafka::TopicPartition partition{};
   std::int64_t offset = 0;
   // Not hashed.
   bool reads_committed = false;
@@ -91,7 +92,7 @@ struct Fetched {
   static constexpr std::string_view kind = "traffic.fetched";
   static constexpr sim::Level level = sim::Level::debug;
   std::string program{};
-  std::string partition{};
+  kafka::TopicPartition partition{};
   std::int64_t offset = 0;
   std::int64_t last_offset = 0;
   LOGQUAKE_FIELDS(program, partition, offset, last_offset);
@@ -107,7 +108,7 @@ struct CommitSent {
   static constexpr sim::Level level = sim::Level::debug;
   std::string program{};
   std::string group{};
-  std::string partition{};
+  kafka::TopicPartition partition{};
   std::int64_t offset = 0;
   bool is_transactional = false;
   LOGQUAKE_FIELDS(program, group, partition, offset, is_transactional);
@@ -121,7 +122,7 @@ struct CommitAcknowledged {
   static constexpr sim::Level level = sim::Level::debug;
   std::string program{};
   std::string group{};
-  std::string partition{};
+  kafka::TopicPartition partition{};
   std::int64_t offset = 0;
   bool is_transactional = false;  // it counts only if the transaction commits
   LOGQUAKE_FIELDS(program, group, partition, offset, is_transactional);
@@ -137,7 +138,7 @@ struct CommitFailed {
   static constexpr sim::Level level = sim::Level::info;
   std::string program{};
   std::string group{};
-  std::string partition{};
+  kafka::TopicPartition partition{};
   std::int64_t offset = 0;
   std::string error{};
   LOGQUAKE_FIELDS(program, group, partition, offset, error);
@@ -151,7 +152,7 @@ struct ProduceSent {
   static constexpr std::string_view kind = "traffic.produce-sent";
   static constexpr sim::Level level = sim::Level::debug;
   std::string program{};
-  std::string partition{};
+  kafka::TopicPartition partition{};
   std::int64_t records = 0;
   std::int64_t acks = 0;
   std::string transactional_id{};
@@ -166,7 +167,7 @@ struct ProduceAcknowledged {
   static constexpr std::string_view kind = "traffic.produce-acknowledged";
   static constexpr sim::Level level = sim::Level::debug;
   std::string program{};
-  std::string partition{};
+  kafka::TopicPartition partition{};
   std::int64_t offset = 0;
   LOGQUAKE_FIELDS(program, partition, offset);
   std::string sentence() const {
@@ -178,7 +179,7 @@ struct ProduceFailed {
   static constexpr std::string_view kind = "traffic.produce-failed";
   static constexpr sim::Level level = sim::Level::info;
   std::string program{};
-  std::string partition{};
+  kafka::TopicPartition partition{};
   std::string error{};
   kafka::RecordData batch{};  // not hashed
   LOGQUAKE_FIELDS(program, partition, error);

@@ -86,7 +86,7 @@ class FaultTranslator {
 
   bool is_real(std::string_view node) const {
     if (is_real_database(node)) return true;
-    const auto group = topic_part(node);
+    const auto group = without_number(node);
     return group == "broker" || group == "controller" || group == "zookeeper" ||
            (group == "connect" && runs_real_code(result_.document, "connect"));
   }
@@ -124,7 +124,7 @@ class FaultTranslator {
       if (!is_real(node) || (is_real_database(node) && !real_database::is_model_event(on->kind)))
         return true;
       if (!partition.empty()) {
-        on->where = {{"as_leader", "true"}, {"partition", partition}};
+        on->where = {{"as_leader", "true"}, {"partition", to_string(partition)}};
         if (std::exchange(on->occurrence, 1) > 1) on->since = offset;
         return true;
       }
@@ -175,10 +175,11 @@ void StruckSteps::on_fact(const sim::TraceEvent& event) {
   if (awaited_kinds_.contains(event.type->kind)) {
     const auto* appended = event.as<kafka::BatchAppended>();
     // Real servers write their internal topics at other times than the models.
-    const bool is_of_user =
-        appended != nullptr && appended->as_leader && !appended->partition.starts_with("__") &&
-        !internal_topics_.contains(std::string(topic_part(appended->partition)));
-    triggers_[event.id] = {std::string(event.node_name), is_of_user ? appended->partition : ""};
+    const bool is_of_user = appended != nullptr && appended->as_leader &&
+                            !appended->partition.topic.starts_with("__") &&
+                            !internal_topics_.contains(appended->partition.topic);
+    triggers_[event.id] = {std::string(event.node_name),
+                           is_of_user ? appended->partition : kafka::TopicPartition{}};
   }
   if (const auto* struck = event.as<sim::FaultStruck>()) {
     steps_.try_emplace(

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "harness/run/real_code.h"
+#include "models/protocol/ids.h"
 
 namespace logquake::scenario::real {
 
@@ -16,7 +17,7 @@ class StruckSteps {
   /// The event that a step waited for.
   struct Trigger {
     std::string node;
-    std::string partition;  // of an append to a topic of the user
+    kafka::TopicPartition partition;  // of an append to a topic of the user
   };
   struct Step {
     Instant at;

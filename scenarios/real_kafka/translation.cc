@@ -49,7 +49,7 @@ struct ModelTopics {
       note_step(ran->command);
     const auto* elected = event.as<kafka::LeaderElected>();
     if (elected != nullptr && !elected->replicas.empty())
-      replicas.try_emplace(*kafka::parse_topic_partition(elected->partition), elected->replicas);
+      replicas.try_emplace(elected->partition, elected->replicas);
   }
 
   void note_step(std::string text) {

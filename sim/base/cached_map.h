@@ -1,5 +1,5 @@
-// A std::map that remembers where it found recent keys. Checkers look up the same few partition
-// names for every trace event: this costs one comparison instead of a walk down the tree.
+// A std::map that remembers where it found recent keys. Checkers look up the same few partitions
+// for every trace event: this costs one comparison instead of a walk down the tree.
 #pragma once
 
 #include <array>

@@ -45,7 +45,7 @@ struct Subject {
 ///     struct IsrShrank {
 ///       static constexpr std::string_view kind = "broker.isr-shrank";   // an interface: stable
 ///       static constexpr sim::Level level = sim::Level::info;
-///       std::string partition;  std::vector<BrokerId> isr;
+///       TopicPartition partition;  std::vector<BrokerId> isr;
 ///       LOGQUAKE_FIELDS(partition, isr);
 ///       // All optional: for a person (without it the fields are printed);
 ///       std::string sentence() const;

@@ -22,12 +22,11 @@ JoinMistakes join_mistakes(sim::Node& node) {
   return {.makes_member_id = node.has(server_made_member_id)};
 }
 
-std::vector<std::string> traced_partitions(const TopicIdPartitions& partitions,
-                                           const GroupTopics& topics) {
-  std::vector<std::string> names;
+std::vector<TopicPartition> traced_partitions(const TopicIdPartitions& partitions,
+                                              const GroupTopics& topics) {
+  std::vector<TopicPartition> names;
   for (const auto& [id, partition] : partitions)
-    names.push_back(
-        to_string(TopicPartition{topic_name_in(topics, id).value_or(base64_of(id)), partition}));
+    names.push_back({topic_name_in(topics, id).value_or(base64_of(id)), partition});
   return names;
 }
 
@@ -158,7 +157,7 @@ void GroupCoordinator::state_consumer_group(const GroupEntry& entry, bool has_ne
   ConsumerGroupUpdated fact{
       .group = place.group,
       .coordinator = config_.broker_id,
-      .partition = logquake::format("{}-{}", offsets_topic, place.term.partition),
+      .partition = {std::string(offsets_topic), place.term.partition},
       .loaded_in = place.term.loaded_in,
       .epoch = group.data().epoch,
       .assignment_epoch = group.data().assignment_epoch,
@@ -177,7 +176,7 @@ void GroupCoordinator::state_consumer_group(const GroupEntry& entry, bool has_ne
     fact.assignor = group.assignor();
     for (const auto& name : group.subscribed_topics()) {
       for (std::int32_t i = 0; topics.contains(name) && i < topics.at(name).partitions; ++i)
-        fact.assignable.push_back(to_string(TopicPartition{name, i}));
+        fact.assignable.push_back({name, i});
     }
   }
   node_.record(fact);

@@ -257,8 +257,7 @@ void GroupCoordinator::state_assignment(const GroupEntry& entry) {
     AssignedShare share{.member = member.id, .client_id = member.client_id, .partitions = {}};
     const auto assignment = decode_assignment(member.assignment);
     if (assignment.ok() && entry.group.protocol_type() == consumer_protocol_type) {
-      for (const auto& partition : assignment->partitions)
-        share.partitions.push_back(to_string(partition));
+      for (const auto& partition : assignment->partitions) share.partitions.push_back(partition);
     }
     fact.shares.push_back(std::move(share));
   }

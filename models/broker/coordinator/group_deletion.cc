@@ -21,7 +21,7 @@ std::vector<TopicPartition> GroupOffsets::state_deleted(
     kept.push_back(partition);
     node_.record(OffsetDeleted{.group = place.group,
                                .coordinator = config_.broker_id,
-                               .partition = to_string(partition),
+                               .partition = partition,
                                .offset = stored->second.value.offset});
   }
   return kept;

@@ -136,7 +136,7 @@ ErrorCode GroupOffsets::check_consumer(const ConsumerGroup& group,
       const TopicPartition named{topic.name, each.partition_index};
       if (!exists_(named)) continue;
       partitions.insert({topics.at(topic.name).id, named.partition});
-      fact.partitions.push_back(to_string(named));
+      fact.partitions.push_back(named);
     }
   }
   const auto error = group.check_commit(fact.member, fact.epoch, partitions);
@@ -248,7 +248,7 @@ void GroupOffsets::write_commits(const Place& place, std::vector<Commit>& commit
 
 void GroupOffsets::state_commit(const Place& place, const Commit& commit) {
   node_.record(OffsetCommitted{.group = place.group,
-                               .partition = to_string(commit.partition),
+                               .partition = commit.partition,
                                .coordinator = config_.broker_id,
                                .offset = commit.value.offset});
 }
@@ -348,7 +348,7 @@ void GroupOffsets::forget(const Place& place, GroupEntry& entry,
   for (const auto& partition : partitions) {
     node_.record(OffsetExpired{.group = place.group,
                                .coordinator = config_.broker_id,
-                               .partition = to_string(partition),
+                               .partition = partition,
                                .offset = entry.offsets.at(partition).value.offset,
                                .group_state = entry.state()});
   }

@@ -82,9 +82,8 @@ GroupStore::GroupStore(sim::Node& node, const BrokerConfig& config, LogManager& 
               .on_unload =
                   [this](const TopicPartition& partition, LeaderEpoch epoch, GroupShard& shard) {
                     for (auto& [id, entry] : shard.groups) give_up_(*entry);
-                    node_.record(GroupsUnloaded{.coordinator = config_.broker_id,
-                                                .partition = to_string(partition),
-                                                .epoch = epoch});
+                    node_.record(GroupsUnloaded{
+                        .coordinator = config_.broker_id, .partition = partition, .epoch = epoch});
                   }}),
       deadlines_changed_(node, "a group's deadline") {}
 
@@ -192,12 +191,12 @@ void GroupStore::on_loaded(const TopicPartition& partition, LeaderEpoch epoch,
   for (const auto& [id, entry] : shard.groups) {
     offsets += entry->offsets.size();
     for (const auto& [name, stored] : entry->offsets)
-      loaded.push_back({id, to_string(name), stored.value.offset});
+      loaded.push_back({id, name, stored.value.offset});
     for (const auto& open : entry->transactional)
-      loaded.push_back({id, to_string(open.partition), open.stored.value.offset});
+      loaded.push_back({id, open.partition, open.stored.value.offset});
   }
   node_.record(GroupsLoaded{.coordinator = config_.broker_id,
-                            .partition = to_string(partition),
+                            .partition = partition,
                             .epoch = epoch,
                             .groups = static_cast<std::int32_t>(shard.groups.size()),
                             .offsets = static_cast<std::int32_t>(offsets),

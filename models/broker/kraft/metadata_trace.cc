@@ -23,17 +23,17 @@ void trace_broker(sim::Node& node, const BrokerRecord* before, const BrokerRecor
 
 void trace_partition(sim::Node& node, ControllerEpoch epoch, bool has_elr,
                      const PartitionRecord& before, const PartitionRecord& after) {
-  const auto name = to_string(after.id());
+  const auto id = after.id();
   const bool is_new = before.replicas.empty();
   if (!is_new && before.assignment() != after.assignment())
-    node.record(ReplicasAssigned{name, after.replicas, after.adding, after.removing});
+    node.record(ReplicasAssigned{id, after.replicas, after.adding, after.removing});
   if (is_new || before.leader_epoch != after.leader_epoch) {
-    node.record(LeaderElected{name, after.leader, after.leader_epoch, after.isr, epoch,
+    node.record(LeaderElected{id, after.leader, after.leader_epoch, after.isr, epoch,
                               after.is_unclean, after.replicas, has_elr});
   } else if (before.isr != after.isr) {
-    node.record(IsrAltered{name, after.leader, after.leader_epoch, after.isr});
+    node.record(IsrAltered{id, after.leader, after.leader_epoch, after.isr});
   }
-  if (before.elr != after.elr) node.record(ElrChanged{name, after.elr});
+  if (before.elr != after.elr) node.record(ElrChanged{id, after.elr});
 }
 
 }  // namespace

@@ -214,7 +214,7 @@ Outcome<> DirectoryLogs::remove(const TopicPartition& partition) {
   ++generation_;
   if (auto removed = log.remove(); !removed) return removed;
   // At once: the process may die while it writes the checkpoints.
-  node_.record(ReplicaDeleted{.broker = directory_.broker(), .partition = to_string(partition)});
+  node_.record(ReplicaDeleted{.broker = directory_.broker(), .partition = partition});
   // A log of the same name must not be born with these.
   for (const auto write :
        {&DirectoryLogs::checkpoint_recovery_points, &DirectoryLogs::checkpoint_log_starts,

@@ -69,7 +69,7 @@ Result<Appended, AppendError> Log::append_as_leader(const RecordData& records, L
     if (const auto known = producers_.find_duplicate(*header)) {
       node().probe(duplicate_recognised);
       node().record(DuplicateBatch{.broker = directory_.broker(),
-                                   .partition = name_,
+                                   .partition = partition_,
                                    .producer_id = header->producer_id,
                                    .base_sequence = header->base_sequence,
                                    .base_offset = known->base_offset});
@@ -169,7 +169,7 @@ Outcome<> Log::write(ByteView batch, const wire::BatchHeader& header, bool as_le
     transactions_.apply(header, batch);
     first_unverified_.erase(header.producer_id);
   }
-  node().record(BatchAppended{.partition = name_,
+  node().record(BatchAppended{.partition = partition_,
                               .broker = directory_.broker(),
                               .as_leader = as_leader,
                               .epoch = header.partition_leader_epoch,
@@ -215,8 +215,8 @@ Outcome<> Log::roll(Offset base_offset) {
   note_change();
   if (auto taken = take_snapshot(base_offset, false); !taken) return taken;
   node().probe(segment_rolled);
-  node().record(
-      SegmentRolled{.broker = directory_.broker(), .partition = name_, .base_offset = base_offset});
+  node().record(SegmentRolled{
+      .broker = directory_.broker(), .partition = partition_, .base_offset = base_offset});
   directory_.ask_for_flush(partition_);
   return {};
 }
@@ -347,7 +347,7 @@ Outcome<> Log::flush_below(Offset offset, bool also_active) {
                    "the recovery point is within the log");
     recovery_point_ = offset;
     node().record(LogFlushed{
-        .broker = directory_.broker(), .partition = name_, .recovery_point = recovery_point_});
+        .broker = directory_.broker(), .partition = partition_, .recovery_point = recovery_point_});
   }
   return {};
 }

@@ -288,7 +288,6 @@ class Log {
 
   LogDirectory& directory_;
   TopicPartition partition_;
-  std::string name_ = to_string(partition_);
   std::string folder_;
   CurrentTopicConfig config_;
   Segments segments_;  // Invariant: never empty once open; keys are the segments' base offsets

@@ -56,9 +56,8 @@ Outcome<bool> DirectoryLogs::clean_the_dirtiest() {
     // Removed meanwhile, or unreadable: then it is left alone until the next start.
     const TopicPartition partition = dirtiest->partition();
     if (find(partition) == dirtiest && uncleanable_.insert(partition).second) {
-      node_.record(LogUncleanable{.broker = config_.broker_id,
-                                  .partition = to_string(partition),
-                                  .why = cleaned.error().message});
+      node_.record(LogUncleanable{
+          .broker = config_.broker_id, .partition = partition, .why = cleaned.error().message});
     }
   }
   if (const auto written = checkpoint_first_dirty(); !written) return written.error();

@@ -135,7 +135,7 @@ Outcome<> Log::clean_group(std::span<const OldSegment> group, const NewestOffset
     if (auto swapped = swap_in(group, *fresh); !swapped) return swapped;
     for (const auto& [first, last] : cleaned->removed) transactions_.forget_markers(first, last);
     node().record(LogCleaned{.broker = directory_.broker(),
-                             .partition = to_string(partition_),
+                             .partition = partition_,
                              .first_dirty = range.first_dirty,
                              .end = newest.end(),
                              .high_watermark = range.high_watermark,

@@ -73,7 +73,7 @@ Outcome<> Log::load(const LogStart& start) {
   if (directory_.defects().high_watermark_is_unclamped) high_watermark_ = checkpointed;
   last_flush_ = node().now();
   node().record(LogLoaded{.broker = directory_.broker(),
-                          .partition = to_string(partition_),
+                          .partition = partition_,
                           .log_start = log_start_,
                           .log_end = log_end_,
                           .high_watermark = high_watermark_,
@@ -153,9 +153,8 @@ Outcome<> Log::load_epochs() {
 }
 
 Outcome<> Log::scan_segments(const LogStart& start, std::vector<wire::BatchHeader>& headers) {
-  LogRecovered recovered{.broker = directory_.broker(),
-                         .partition = to_string(partition_),
-                         .recovery_point = recovery_point_};
+  LogRecovered recovered{
+      .broker = directory_.broker(), .partition = partition_, .recovery_point = recovery_point_};
   for (auto at = segments_.begin(); at != segments_.end(); ++at) {
     const auto next = std::next(at);
     const bool is_trusted =

@@ -71,7 +71,7 @@ Outcome<int> Log::delete_while(std::string_view why, const Doomed& doomed) {
     const auto at = segments_.find(base);
     node().probe(segment_expired);
     node().record(SegmentDeleted{.broker = directory_.broker(),
-                                 .partition = to_string(partition_),
+                                 .partition = partition_,
                                  .base_offset = base,
                                  .end_offset = std::next(at)->first,
                                  .high_watermark = high_watermark_,
@@ -113,7 +113,7 @@ Outcome<> Log::move_log_start(Offset offset) {
 }
 
 void Log::tell_log_start() const {
-  node().record(LogStartMoved{.partition = to_string(partition_),
+  node().record(LogStartMoved{.partition = partition_,
                               .broker = directory_.broker(),
                               .log_start = log_start_,
                               .high_watermark = high_watermark_});

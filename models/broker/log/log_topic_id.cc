@@ -18,7 +18,7 @@ Outcome<> Log::belong_to(const Uuid& topic_id) {
   if (*found == wanted) return {};
   if (found->size() == wanted.size() && found->starts_with(head)) {
     node().record(TopicIdDiffers{.broker = directory_.broker(),
-                                 .partition = to_string(partition_),
+                                 .partition = partition_,
                                  .file = path,
                                  .stored = found->substr(head.size()),
                                  .ordered = base64_of(topic_id)});

@@ -117,7 +117,7 @@ bool IsrRequests::take(const AlterPartitionPartitionResult& result, const Change
     case ErrorCode::unknown_topic_or_partition:
     case ErrorCode::unknown_topic_id:
       if (transport_) return true;  // the topic is deleted
-      node_.record(IsrChangeAbandoned{to_string(change.partition->id()), config_.broker_id,
+      node_.record(IsrChangeAbandoned{change.partition->id(), config_.broker_id,
                                       change.proposal.leader_epoch, controller_->address().host});
       return true;
     case ErrorCode::new_leader_elected:

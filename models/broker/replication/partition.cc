@@ -26,7 +26,7 @@ std::vector<BrokerId> without(const std::vector<BrokerId>& all, const std::vecto
   return rest;
 }
 
-Error trouble(ErrorCode code, std::string_view deed, const std::string& partition) {
+Error trouble(ErrorCode code, std::string_view deed, const TopicPartition& partition) {
   return {code, format("{} {}", deed, partition)};
 }
 
@@ -77,7 +77,6 @@ Partition::Partition(const PartitionContext& context, TopicPartition id, Uuid to
     : context_(context),
       id_(std::move(id)),
       key_(context.keys->of(id_)),
-      name_(to_string(id_)),
       topic_id_(topic_id),
       log_(log),
       replica_(context.self,
@@ -112,7 +111,7 @@ void Partition::notify() {
 
 void Partition::perform(const ReplicaEffects& effects) {
   if (effects.high_watermark && log_.raise_high_watermark(*effects.high_watermark)) {
-    context_.node.record(HighWatermarkAdvanced{.partition = name_,
+    context_.node.record(HighWatermarkAdvanced{.partition = id_,
                                                .leader = context_.self,
                                                .epoch = replica_.leader_epoch(),
                                                .offset = log_.high_watermark(),
@@ -120,8 +119,7 @@ void Partition::perform(const ReplicaEffects& effects) {
     notify();
   }
   if (effects.propose) {
-    show_step(context_.node,
-              IsrProposed{{}, name_, effects.propose->isr, context_.metadata.live()});
+    show_step(context_.node, IsrProposed{{}, id_, effects.propose->isr, context_.metadata.live()});
     context_.propose(*this, *effects.propose);
   }
 }
@@ -139,7 +137,7 @@ Outcome<bool> Partition::lead(const PartitionState& state, ControllerEpoch contr
   controller_epoch_ = controller_epoch;
   change_role();
   const auto effects = replica_.become_leader(state, view());
-  context_.node.record(BecameLeader{.partition = name_,
+  context_.node.record(BecameLeader{.partition = id_,
                                     .leader = context_.self,
                                     .epoch = state.leader_epoch,
                                     .isr = state.isr,
@@ -156,7 +154,7 @@ Outcome<bool> Partition::follow(const PartitionState& state, ControllerEpoch con
   controller_epoch_ = controller_epoch;
   change_role();
   replica_.become_follower(state);
-  context_.node.record(BecameFollower{.partition = name_,
+  context_.node.record(BecameFollower{.partition = id_,
                                       .broker = context_.self,
                                       .leader = state.leader,
                                       .epoch = state.leader_epoch,
@@ -187,13 +185,13 @@ Result<LeaderAppend, AppendError> Partition::append(const RecordData& records, s
   if (!replica_.is_leader() || replica_.check_epoch(conditions.leader_epoch) != ErrorCode::none) {
     return AppendError{
         .code = ErrorCode::not_leader_or_follower,
-        .message = format("append to {}: broker {} does not lead it", name_, context_.self),
+        .message = format("append to {}: broker {} does not lead it", id_, context_.self),
         .records = {}};
   }
   if (acks == -1) {
     if (const auto error = replica_.check_enough_in_sync(); error != ErrorCode::none) {
       return AppendError{.code = error,
-                         .message = format("append to {}: {} in sync, at least {} expected", name_,
+                         .message = format("append to {}: {} in sync, at least {} expected", id_,
                                            replica_.isr().size(), replica_.effective_min_isr()),
                          .records = {}};
     }
@@ -211,11 +209,11 @@ Result<LeaderAppend, AppendError> Partition::append(const RecordData& records, s
 
 Outcome<Offset> Partition::delete_records(Offset offset) {
   if (!replica_.is_leader())
-    return trouble(ErrorCode::not_leader_or_follower, "delete records of", name_);
+    return trouble(ErrorCode::not_leader_or_follower, "delete records of", id_);
   if (!log_.config().deletes())
-    return trouble(ErrorCode::policy_violation, "delete records of", name_);
+    return trouble(ErrorCode::policy_violation, "delete records of", id_);
   const Offset begin = offset == no_offset ? log_.high_watermark() : offset;
-  if (begin < Offset(0)) return trouble(ErrorCode::offset_out_of_range, "delete records of", name_);
+  if (begin < Offset(0)) return trouble(ErrorCode::offset_out_of_range, "delete records of", id_);
   if (const auto moved = log_.raise_log_start(begin); !moved) return moved.error();
   return begin;
 }
@@ -225,8 +223,8 @@ Outcome<Offset> Partition::await_low_watermark(Offset offset, Instant deadline) 
   followers_begin_later_.wait_until([&] { return !replica_.is_leader() || low() >= offset; },
                                     std::max(deadline - context_.node.now(), Duration::zero()));
   if (!replica_.is_leader())
-    return trouble(ErrorCode::not_leader_or_follower, "delete records of", name_);
-  if (low() < offset) return trouble(ErrorCode::request_timed_out, "delete records of", name_);
+    return trouble(ErrorCode::not_leader_or_follower, "delete records of", id_);
+  if (low() < offset) return trouble(ErrorCode::request_timed_out, "delete records of", id_);
   return low();
 }
 
@@ -251,7 +249,7 @@ void Partition::after_isr_change(const std::vector<BrokerId>& before,
   const auto& after = replica_.isr();
   if (after != before) {
     if (auto removed = without(before, after); !removed.empty()) {
-      context_.node.record(IsrShrank{.partition = name_,
+      context_.node.record(IsrShrank{.partition = id_,
                                      .leader = context_.self,
                                      .epoch = replica_.leader_epoch(),
                                      .isr = after,
@@ -261,7 +259,7 @@ void Partition::after_isr_change(const std::vector<BrokerId>& before,
     if (auto added = without(after, before); !added.empty()) {
       Offset least = replica_.follower_end(added.front());
       for (const BrokerId id : added) least = std::min(least, replica_.follower_end(id));
-      context_.node.record(IsrExpanded{.partition = name_,
+      context_.node.record(IsrExpanded{.partition = id_,
                                        .leader = context_.self,
                                        .epoch = replica_.leader_epoch(),
                                        .isr = after,
@@ -293,7 +291,7 @@ Offset Partition::upper_bound(const FetchAsk& ask) const {
 
 LOGQUAKE_HOT Outcome<ReadBounds> Partition::bounds(const FetchAsk& ask) const {
   const auto refuse = [this](ErrorCode code) __attribute__((noinline, cold)) {
-    return Outcome<ReadBounds>(trouble(code, "fetch from", name_));
+    return Outcome<ReadBounds>(trouble(code, "fetch from", id_));
   };
   const auto error = ask.is_follower() ? replica_.check_follower(ask.replica, ask.current_epoch)
                                        : replica_.check_epoch(ask.current_epoch);
@@ -411,7 +409,7 @@ LOGQUAKE_HOT void Partition::set_follower_high_watermark(Offset offset) {
   const Offset before = log_.high_watermark();
   const Offset after = log_.set_high_watermark(offset);
   if (after == before) return;
-  context_.node.record(FollowerHighWatermarkMoved{.partition = name_,
+  context_.node.record(FollowerHighWatermarkMoved{.partition = id_,
                                                   .broker = context_.self,
                                                   .epoch = replica_.leader_epoch(),
                                                   .offset = after,
@@ -425,7 +423,7 @@ Outcome<> Partition::truncate(Offset to, std::string_view why) {
   const Offset high_watermark = log_.high_watermark();
   if (to < from) {
     if (to < high_watermark) context_.node.probe(truncated_below_high_watermark);
-    context_.node.record(LogTruncated{.partition = name_,
+    context_.node.record(LogTruncated{.partition = id_,
                                       .broker = context_.self,
                                       .epoch = replica_.leader_epoch(),
                                       .to = log_.end_if_cut_at(to),
@@ -472,7 +470,7 @@ Outcome<> Partition::adapt_to(const FetchPosition& asked, Offset leader_start, O
 
 Outcome<> Partition::begin_anew(Offset start, std::string why) {
   if (auto usable = log_.check_usable(); !usable) return usable;
-  context_.node.record(LogTruncated{.partition = name_,
+  context_.node.record(LogTruncated{.partition = id_,
                                     .broker = context_.self,
                                     .epoch = replica_.leader_epoch(),
                                     .to = std::min(log_.log_start(), start),

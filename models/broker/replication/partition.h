@@ -15,6 +15,7 @@
 #include "models/broker/replication/partition_replica.h"
 #include "models/broker/replication/replica_keys.h"
 #include "models/protocol/fetch.h"
+#include "models/protocol/ids.h"
 #include "sim/base/small_vector.h"
 #include "sim/node.h"
 #include "sim/schedule/sync.h"
@@ -138,7 +139,6 @@ class Partition {
 
   const TopicPartition& id() const { return id_; }
   ReplicaKey key() const { return key_; }
-  const std::string& name() const { return name_; }  // "orders-0"
   const Uuid& topic_id() const { return topic_id_; }
   const Log& log() const { return log_; }
   const PartitionReplica& replica() const { return replica_; }
@@ -248,7 +248,6 @@ class Partition {
   const PartitionContext& context_;
   TopicPartition id_;
   ReplicaKey key_;
-  std::string name_;
   Uuid topic_id_;
   Log& log_;
   PartitionReplica replica_;

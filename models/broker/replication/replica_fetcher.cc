@@ -296,7 +296,7 @@ void ReplicaFetcher::handle_data(Followed& followed, const FetchPosition& asked,
   Followed* still = current(partition, asked);
   if (still == nullptr) return;
   if (done.error().code == ErrorCode::offset_out_of_range)
-    node_.record(PartitionFailed{partition.name(), settings_.self, settings_.leader, asked.offset});
+    node_.record(PartitionFailed{partition.id(), settings_.self, settings_.leader, asked.offset});
   if (done.error().code == ErrorCode::corrupt_message) {
     back_off(*still);
   } else {

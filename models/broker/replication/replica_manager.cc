@@ -88,7 +88,7 @@ Outcome<Partition*> ReplicaManager::find_again(const Partition& known) {
 
 Outcome<Partition*> ReplicaManager::find(const std::string& topic, std::int32_t partition) {
   if (Partition* known = hosted(topic, partition)) {
-    if (known->is_offline()) return Error{ErrorCode::kafka_storage_error, known->name()};
+    if (known->is_offline()) return Error{ErrorCode::kafka_storage_error, to_string(known->id())};
     return known;
   }
   const TopicPartition id{topic, partition};

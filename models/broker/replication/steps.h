@@ -5,6 +5,7 @@
 #include <string>
 
 #include "models/protocol/fetch.h"
+#include "models/protocol/ids.h"
 #include "sim/trace/step.h"
 
 namespace logquake::kafka {
@@ -22,7 +23,7 @@ struct PartitionHosted : sim::CheckedStep {
 /// A leader decides to ask for another ISR.
 struct IsrProposed : sim::CheckedStep {
   static constexpr std::string_view kind = "step.isr-proposed";
-  const std::string& partition;
+  const TopicPartition& partition;
   std::span<const BrokerId> isr;
   std::span<const BrokerId> live;  // in the leader's metadata
 };

@@ -15,10 +15,11 @@ namespace {
 // A fault outlives the broker's process, so it cannot hold a signal to wake the broker's tasks.
 constexpr Duration cleared_fault_poll = 100ms;
 
-std::vector<std::string> partitions_hit(const sim::Payload& body, const std::string& only_topic) {
-  std::vector<std::string> names;
+std::vector<TopicPartition> partitions_hit(const sim::Payload& body,
+                                           const std::string& only_topic) {
+  std::vector<TopicPartition> names;
   const auto add = [&](const std::string& topic, std::int32_t index) {
-    if (only_topic.empty() || topic == only_topic) names.push_back(format("{}-{}", topic, index));
+    if (only_topic.empty() || topic == only_topic) names.push_back({topic, index});
   };
   if (const auto* produce = body.as<ProduceRequest>()) {
     for (const auto& topic : produce->topic_data) {

@@ -37,7 +37,7 @@ void MetadataPublisher::prepare(const kraft::MetadataState& state) {
           continue;
       }
       if (!node_.disk().remove_folder(folder)) node_.exit("its log directory has failed");
-      node_.record(ReplicaDeleted{data_.config.broker_id, to_string(*id)});
+      node_.record(ReplicaDeleted{data_.config.broker_id, *id});
     }
   }
 }

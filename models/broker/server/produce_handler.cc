@@ -71,7 +71,7 @@ void ProduceHandler::refuse(const TopicPartition& partition, ProducePartitionRes
   result.error_code = error;
   result.base_offset = no_offset;
   result.log_append_time = no_timestamp;
-  node_.record(ProduceRefused{.partition = to_string(partition),
+  node_.record(ProduceRefused{.partition = partition,
                               .broker = replicas_.self(),
                               .error = std::string(name_of(error)),
                               .appended = appended_up_to != no_offset,
@@ -161,7 +161,7 @@ ProduceResponse ProduceHandler::handle(const ProduceRequest& request, std::strin
       refuse(done.partition->id(), *results[i], errors[i], done.append.appended.last_offset);
       continue;
     }
-    node_.record(ProduceAcknowledged{.partition = done.partition->name(),
+    node_.record(ProduceAcknowledged{.partition = done.partition->id(),
                                      .leader = replicas_.self(),
                                      .epoch = done.append.epoch,
                                      .base_offset = done.append.appended.base_offset,

@@ -55,7 +55,7 @@ class ReplicationChecker {
       high_watermark = std::min(high_watermark, to);
     }
   };
-  using Key = std::pair<std::string, BrokerId>;  // partition, broker
+  using Key = std::pair<TopicPartition, BrokerId>;
 
   void violated(std::string text) {
     if (violations_.size() < 20) violations_.push_back(std::move(text));
@@ -148,9 +148,9 @@ class ReplicationChecker {
   bool clean_history_ = true;
   std::map<Key, ReplicaLog> logs_;
   std::map<Key, Offset> lost_up_to_;
-  std::map<std::string, Offset> committed_;  // the highest high watermark of any leader
+  std::map<TopicPartition, Offset> committed_;  // the highest high watermark of any leader
   std::map<Key, std::pair<LeaderEpoch, Offset>> led_;
-  std::map<std::pair<std::string, LeaderEpoch>, BrokerId> leaders_;
+  std::map<std::pair<TopicPartition, LeaderEpoch>, BrokerId> leaders_;
   std::vector<std::string> violations_;
 };
 

@@ -164,7 +164,7 @@ ZookeeperController::Step ZookeeperController::store_assignment(
   assign(topic, partition.partition, assignment);
   const auto stored = store_.store_assignment(active_->term, partition.topic, topic);
   if (!stored) return failed(stored.error());
-  node_.record(ReplicasAssigned{.partition = to_string(partition),
+  node_.record(ReplicasAssigned{.partition = partition,
                                 .replicas = assignment.replicas,
                                 .adding = assignment.adding,
                                 .removing = assignment.removing});

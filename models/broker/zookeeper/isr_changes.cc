@@ -96,7 +96,7 @@ Outcome<LeaderAndIsr> ZookeeperController::store_isr(const TopicPartition& parti
   next->version = **version;
   active_->rules.set_state(partition, *next);
   changed.insert(partition);
-  node_.record(IsrAltered{to_string(partition), leader, next->leader_epoch, next->isr}, cause);
+  node_.record(IsrAltered{partition, leader, next->leader_epoch, next->isr}, cause);
   return next;
 }
 

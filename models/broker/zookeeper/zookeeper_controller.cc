@@ -452,7 +452,7 @@ ZookeeperController::Step ZookeeperController::store(const std::vector<StateChan
     changed.insert(change.partition);
     if (change.is_creation) created.insert(change.partition);
     const auto* replicas = active_->rules.replicas(change.partition);
-    node_.record(LeaderElected{.partition = to_string(change.partition),
+    node_.record(LeaderElected{.partition = change.partition,
                                .leader = state.leader,
                                .epoch = state.leader_epoch,
                                .isr = state.isr,

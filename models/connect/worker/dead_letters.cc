@@ -80,7 +80,7 @@ void DeadLetters::send(const kafka::ConsumerRecord& consumed, const RecordFailur
   if (settings_.adds_context) add_context(letter.headers, consumed, task_, failure);
   DeadLetterAnswered fact{.connector = task_.connector,
                           .task = task_.task,
-                          .partition = to_string(consumed.partition),
+                          .partition = consumed.partition,
                           .offset = consumed.offset.value(),
                           .topic = letter.topic};
   if (is_awaited) ++awaited_->open;

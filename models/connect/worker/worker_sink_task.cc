@@ -75,7 +75,7 @@ Status WorkerSinkTask::subscribe() {
     SinkPartitionsAssigned fact;
     fact.connector = settings_.id.connector;
     fact.task = settings_.id.task;
-    for (const auto& partition : partitions) fact.partitions.push_back(to_string(partition));
+    for (const auto& partition : partitions) fact.partitions.push_back(partition);
     node_.record(fact);
     if (holds_partitions()) set_partitions_paused(true);
   };
@@ -193,7 +193,7 @@ Status WorkerSinkTask::convert(const kafka::ConsumerRecord& consumed) {
 SinkRecordSkipped WorkerSinkTask::skipped(const kafka::ConsumerRecord& consumed) const {
   return {.connector = settings_.id.connector,
           .task = settings_.id.task,
-          .partition = to_string(consumed.partition),
+          .partition = consumed.partition,
           .offset = consumed.offset.value()};
 }
 
@@ -238,7 +238,7 @@ Status WorkerSinkTask::deliver(SinkTask& task) {
   for (auto& [partition, part] : parts) {
     part.connector = settings_.id.connector;
     part.task = settings_.id.task;
-    part.partition = to_string(partition);
+    part.partition = partition;
     part.attempt = attempts_;
     node_.record(part);
   }
@@ -307,7 +307,7 @@ void WorkerSinkTask::commit(bool closing) {
     fact.connector = settings_.id.connector;
     fact.task = settings_.id.task;
     fact.group = "connect-" + settings_.id.connector;
-    fact.partition = to_string(partition);
+    fact.partition = partition;
     fact.offset = offset.offset.value();
     node_.record(fact);
   }

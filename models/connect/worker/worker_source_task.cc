@@ -266,7 +266,7 @@ Status WorkerSourceTask::send(const SourceRecord& record) {
                                 const kafka::Outcome<kafka::RecordMetadata>& outcome) mutable {
         if (outcome.ok()) {
           shared->submitted.acknowledge(id);
-          done.partition = to_string(outcome->partition);
+          done.partition = outcome->partition;
           done.offset = outcome->offset.value();
           node.record(done);
         } else if (tolerated && !shared->send_failure) {  // C-SRC-7; a cancelled task has one

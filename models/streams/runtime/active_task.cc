@@ -49,7 +49,7 @@ ActiveTask::ActiveTask(Instance& instance, RecordCollector& collector, TaskId id
     sources_[instance.topic_named(topic)] = topic;
   TaskAssigned assigned{instance.config.application_id, to_string(id), life_, node_.name(), client};
   for (const auto& store : instance.logged_stores(id))
-    assigned.changelogs.push_back(to_string(instance.changelog_of(store, id)));
+    assigned.changelogs.push_back(instance.changelog_of(store, id));
   node_.record(assigned);
   if (instance.config.is_exactly_once) state_.delete_checkpoint();
 }
@@ -131,7 +131,7 @@ void ActiveTask::process() {
   const auto now = instance_.wall_clock();
   if (!instance_.mistakes.processes_nothing) {
     task_->observe(input.record.timestamp);
-    node_.record(RecordTaken{life_, to_string(partition), input.offset, input.record.timestamp,
+    node_.record(RecordTaken{life_, partition, input.offset, input.record.timestamp,
                              task_->stream_time(), now},
                  delivery ? delivery.mapped().event : sim::EventId());
     task_->process(input, now);

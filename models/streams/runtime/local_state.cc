@@ -118,8 +118,8 @@ std::vector<StoreRestored> LocalState::contents(std::int64_t life) const {
                                   kafka::client::digest_of(to_bytes(entry.value)));
       }
     }
-    all.push_back({life, to_string(instance_.changelog_of(name, task_)), offset,
-                   static_cast<std::int64_t>(digest)});
+    all.push_back(
+        {life, instance_.changelog_of(name, task_), offset, static_cast<std::int64_t>(digest)});
   }
   return all;
 }

@@ -173,7 +173,7 @@ class SinkOffsetsAreCovered : public SelectiveChecker {
       // Where it begins by its settings, what lies before is none of its business.
       const auto group = completed_.find(set->group);
       if (group == completed_.end() || set->why == "committed") return;
-      auto& end = group->second[to_string(set->partition)];
+      auto& end = group->second[set->partition];
       end = std::max(end, set->offset.value());
     } else if (const auto* committed = event.as<kafka::OffsetCommitted>()) {
       const auto group = completed_.find(committed->group);
@@ -212,7 +212,7 @@ class SinkOffsetsAreCovered : public SelectiveChecker {
 
   std::map<std::string, std::pair<std::weak_ptr<const database::Engine>, sim::EventId>> servers_;
   std::map<std::tuple<sim::NodeId, std::string, std::int32_t>, sim::EventId> puts_;  // the latest
-  std::map<std::string, std::map<std::string, std::int64_t>>
+  std::map<std::string, std::map<kafka::TopicPartition, std::int64_t>>
       completed_;  // group -> partition -> end
   std::int64_t commits_ = 0;
 };

@@ -75,11 +75,11 @@ TEST(SourceOffsetsAreCovered, LetsAnOffsetWaitForTheFirstOfItsRecordsOnly) {
 
 Clauses broken_by_a_sink_that_commits(std::int64_t offset, bool after_a_put, std::string group) {
   Witness witness(sink_offsets_are_covered());
-  witness.state(connect::SinkPartitionsAssigned{.connector = "s", .partitions = {"t-0"}});
+  witness.state(connect::SinkPartitionsAssigned{.connector = "s", .partitions = {{"t", 0}}});
   if (after_a_put)
-    witness.state(connect::SinkPutCompleted{.connector = "s", .partition = "t-0", .last = 4});
+    witness.state(connect::SinkPutCompleted{.connector = "s", .partition = {"t", 0}, .last = 4});
   witness.state(kafka::OffsetCommitted{
-      .group = std::move(group), .partition = "t-0", .offset = kafka::Offset(offset)});
+      .group = std::move(group), .partition = {"t", 0}, .offset = kafka::Offset(offset)});
   return witness.end().broken();
 }
 

@@ -82,7 +82,7 @@ class NoSilentDrop : public SelectiveChecker {
            Harm::loss,
            Phrase("connector {} skipped records, and Kafka did not acknowledge their dead letters",
                   connector),
-           {report::topic_scope(topic_of(partition))},
+           {report::topic_scope(partition.topic)},
            1,
            {letter.skipped}},
           {&excuses::lost_dead_letter});
@@ -118,7 +118,7 @@ class NoSilentDrop : public SelectiveChecker {
     auto& skips = skips_[{excuse.clause, excuse.why}];
     skips.excuse = excuse.entry;
     if constexpr (requires { skipped.partition; })
-      skips.scopes.insert(report::topic_scope(topic_of(skipped.partition)));
+      skips.scopes.insert(report::topic_scope(skipped.partition.topic));
     if (skips.count++ > 0) return;
     skips.first = fact;
     if (!skipped.error.empty()) skips.example = Phrase("; first error: {}", skipped.error);
@@ -144,7 +144,7 @@ class NoSilentDrop : public SelectiveChecker {
   std::set<std::string> with_zombies_;
   std::map<std::pair<std::string, std::string>, Skips> skips_;  // by clause and reason
   // That Kafka has not taken, by the connector, the partition and the offset of their records.
-  std::map<std::tuple<std::string, std::string, std::int64_t>, Letter> letters_;
+  std::map<std::tuple<std::string, kafka::TopicPartition, std::int64_t>, Letter> letters_;
   std::int64_t written_ = 0;
   bool has_trouble_ = false;  // that may cost a dead letter
 };

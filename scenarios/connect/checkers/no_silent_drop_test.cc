@@ -13,15 +13,15 @@ using testing::Witness;
 
 connect::SinkRecordSkipped failed_in(const std::string& stage) {
   return {.connector = "c",
-          .partition = "t-0",
+          .partition = {"t", 0},
           .offset = 5,
           .stage = stage,
           .error = "bad",
           .has_dead_letter = true};
 }
-const connect::DeadLetterAnswered letter{.connector = "c", .partition = "t-0", .offset = 5};
+const connect::DeadLetterAnswered letter{.connector = "c", .partition = {"t", 0}, .offset = 5};
 connect::SinkOffsetsCommitted committed(std::int64_t offset) {
-  return {.connector = "c", .partition = "t-0", .offset = offset};
+  return {.connector = "c", .partition = {"t", 0}, .offset = offset};
 }
 
 TEST(NoSilentDrop, LetsOnlyTheTolerantGoOnWithoutARecordThatFails) {  // C-ERR-2, C-ERR-3, C-SRC-7
@@ -49,7 +49,7 @@ TEST(NoSilentDrop, WantsTheDeadLetterOfAReportedRecordBeforeItsOffsetIsCommitted
     witness.state(failed_in(stage));
     return witness;
   };
-  const connect::SinkPut again{.connector = "c", .partition = "t-0", .first = 0, .last = 5};
+  const connect::SinkPut again{.connector = "c", .partition = {"t", 0}, .first = 0, .last = 5};
 
   EXPECT_EQ(after("TASK_PUT").state(committed(6)).broken(), Clauses{"C-INV-21"});
   EXPECT_EQ(after("TASK_PUT").state(committed(5)).state(letter).state(committed(6)).end().broken(),

@@ -201,7 +201,7 @@ TEST(RowsConverge, TakesNoRecordForThatOfALaterVersion) {
                                      .key_before = "1",
                                      .row = row("b", "09:00")});
   witness.state(connect::RecordProduced{
-      .partition = "t-0", .source_partition = table, .source_offset = "10:00"});
+      .partition = {"t", 0}, .source_partition = table, .source_offset = "10:00"});
   witness.state(database::RowInserted{.table = target, .key = "1", .row = row("a", "10:00")});
 
   EXPECT_EQ(witness.end().broken(), Clauses{});
@@ -210,10 +210,12 @@ TEST(RowsConverge, TakesNoRecordForThatOfALaterVersion) {
 
 // Records without a key lie in any partition, and between partitions there is no order.
 TEST(RowsConverge, ExcusesAnEarlierVersionOnlyWhereItCameFromAnotherPartition) {
-  const auto ends_with_the_earlier = [](const std::string& second_partition, bool once_more) {
+  const auto ends_with_the_earlier = [](const kafka::TopicPartition& second_partition,
+                                        bool once_more) {
     const std::string table = R"({"protocol":"1","table":"mydb.users"})";
     Witness witness(rows_converge({.from = source, .to = target}));
-    const auto store = [&](const std::string& name, const std::string& partition, int offset) {
+    const auto store = [&](const std::string& name, const kafka::TopicPartition& partition,
+                           int offset) {
       const std::string position = "at " + name;
       witness.state(connect::RecordRead{.source_partition = table,
                                         .source_offset = position,
@@ -225,7 +227,7 @@ TEST(RowsConverge, ExcusesAnEarlierVersionOnlyWhereItCameFromAnotherPartition) {
     };
     witness.state(connect::QueryStarted{.table = source, .mode = "bulk"});
     witness.state(inserted(source, "1", "a"));
-    store("a", "t-0", 0);
+    store("a", {"t", 0}, 0);
     // A worker that died had it on its way: nobody knows where it went, and when.
     if (once_more)
       witness.state(connect::RecordRead{.source_partition = table, .value = "Struct{id=1}"});
@@ -237,10 +239,10 @@ TEST(RowsConverge, ExcusesAnEarlierVersionOnlyWhereItCameFromAnotherPartition) {
     return witness;
   };
 
-  EXPECT_EQ(ends_with_the_earlier("t-1", false).broken(), Clauses{});
-  EXPECT_EQ(ends_with_the_earlier("t-1", false).excused(), Clauses{"C-JSO-85"});
-  EXPECT_EQ(ends_with_the_earlier("t-0", false).broken(), Clauses{"C-INV-12"});
-  EXPECT_EQ(ends_with_the_earlier("t-0", true).excused(), Clauses{"C-JSO-85"});
+  EXPECT_EQ(ends_with_the_earlier({"t", 1}, false).broken(), Clauses{});
+  EXPECT_EQ(ends_with_the_earlier({"t", 1}, false).excused(), Clauses{"C-JSO-85"});
+  EXPECT_EQ(ends_with_the_earlier({"t", 0}, false).broken(), Clauses{"C-INV-12"});
+  EXPECT_EQ(ends_with_the_earlier({"t", 0}, true).excused(), Clauses{"C-JSO-85"});
 }
 
 TEST(RowsConverge, SaysWhatAMissingRowWaitsFor) {
@@ -270,17 +272,17 @@ class Stored : public Route {
     state(connect::RecordRead{
         .source_partition = partition, .source_offset = offset, .value = "Struct{id=1,name=a}"});
     for (const int broker : {1, 2})
-      state(kafka::BatchAppended{.partition = "t-0", .broker = kafka::BrokerId(broker)});
-    state(kafka::ProduceAcknowledged{.partition = "t-0", .leader = kafka::BrokerId(1)});
+      state(kafka::BatchAppended{.partition = {"t", 0}, .broker = kafka::BrokerId(broker)});
+    state(kafka::ProduceAcknowledged{.partition = {"t", 0}, .leader = kafka::BrokerId(1)});
     state(connect::RecordProduced{
-        .partition = "t-0", .source_partition = partition, .source_offset = offset});
+        .partition = {"t", 0}, .source_partition = partition, .source_offset = offset});
   }
   Stored& lose_power_and_lead(std::int64_t kept) {
     state(sim::NodeLostPower{.node = "broker-2"});
     state(kafka::LogLoaded{
-        .broker = kafka::BrokerId(2), .partition = "t-0", .log_end = kafka::Offset(kept)});
+        .broker = kafka::BrokerId(2), .partition = {"t", 0}, .log_end = kafka::Offset(kept)});
     state(kafka::BecameLeader{
-        .partition = "t-0", .leader = kafka::BrokerId(2), .epoch = kafka::LeaderEpoch(1)});
+        .partition = {"t", 0}, .leader = kafka::BrokerId(2), .epoch = kafka::LeaderEpoch(1)});
     return *this;
   }
 };
@@ -305,7 +307,7 @@ TEST(RowsConverge, ExcusesWhatRetentionAndTheDeletionOfTheTopicTook) {
   Stored deleted;
 
   retired.state(kafka::LogStartMoved{
-      .partition = "t-0", .broker = kafka::BrokerId(1), .log_start = kafka::Offset(1)});
+      .partition = {"t", 0}, .broker = kafka::BrokerId(1), .log_start = kafka::Offset(1)});
   deleted.state(kafka::TopicDeleted{.topic = "t"});
 
   EXPECT_EQ(retired.end().excused(), Clauses{"K-RET-1"});
@@ -327,7 +329,7 @@ TEST(RowTracker, FollowsARouterToATopicWhoseNameExtendsTheOriginal) {
   feed(inserted(source, "1", "a"));
   feed(read);
   EXPECT_EQ(rows.topic(), "users");
-  feed(connect::RecordProduced{.partition = "users-v2-0",
+  feed(connect::RecordProduced{.partition = {"users-v2", 0},
                                .source_partition = read.source_partition});
   EXPECT_EQ(rows.topic(), "users-v2");
 }

@@ -102,7 +102,7 @@ class SourcesWriteOnce : public Checker {
         first_.try_emplace(record.connector + record.source_partition + position, pass)
             .first->second;
     if (first.session == pass.session && first.stream == pass.stream) return;
-    repeats_[{record.connector, topic_of(record.partition)}].push_back(
+    repeats_[{record.connector, record.partition.topic}].push_back(
         {first.read, first.committed, record.read});
   }
 

@@ -36,7 +36,7 @@ class TableIsFold : public Checker {
     obstacles_.on_fact(event);
     if (const auto* acknowledged = event.as<kafka::client::RecordAcknowledged>()) {
       if (acknowledged->partition.topic != topic_) return;
-      const auto partition = to_string(acknowledged->partition);
+      const auto partition = acknowledged->partition;
       const Last record{partition, acknowledged->offset, epoch_of(partition, acknowledged->offset),
                         acknowledged->value_digest == no_value};
       if (sources_->acknowledged_in()) {
@@ -103,7 +103,7 @@ class TableIsFold : public Checker {
   static constexpr std::int64_t no_value = 0;  // the digest of a tombstone
   /// What was written last of a key.
   struct Last {
-    std::string partition;
+    kafka::TopicPartition partition;
     kafka::Offset offset;
     kafka::LeaderEpoch epoch;
     bool is_tombstone = false;
@@ -119,7 +119,7 @@ class TableIsFold : public Checker {
   }
 
   /// Of the batch that has the record, in whatever log.
-  kafka::LeaderEpoch epoch_of(const std::string& partition, kafka::Offset offset) const {
+  kafka::LeaderEpoch epoch_of(const kafka::TopicPartition& partition, kafka::Offset offset) const {
     kafka::LeaderEpoch epoch;
     const auto logs = history_->logs().partitions().find(partition);
     if (logs == history_->logs().partitions().end()) return epoch;
@@ -147,7 +147,7 @@ class TableIsFold : public Checker {
   }
 
   void begin_put(const connect::SinkPut& put) {
-    if (!is_partition_of(put.partition, topic_)) return;
+    if (put.partition.topic != topic_) return;
     open_puts_[{put.connector, put.task}][put.partition] = put.records;
     // Redelivered, or by a task that was given up: newer records may have been put before.
     const auto newest = newest_.find(put.partition);
@@ -205,10 +205,12 @@ class TableIsFold : public Checker {
   std::optional<sim::NodeId> server_;               // that has the table
   std::optional<sim::EventId> overlap_;             // of two tasks that put the topic
   // Records that each task has begun to put and not completed, by partition.
-  std::map<std::pair<std::string, std::int32_t>, std::map<std::string, std::int64_t>> open_puts_;
-  std::map<std::string, std::int64_t> newest_;  // offset that was put of a partition
-  std::int64_t belated_ = 0;                    // records that may have been put after newer ones
-  std::map<std::pair<std::string, std::int64_t>, CleanHistory::Excuse> skipped_;  // by the sink
+  std::map<std::pair<std::string, std::int32_t>, std::map<kafka::TopicPartition, std::int64_t>>
+      open_puts_;
+  std::map<kafka::TopicPartition, std::int64_t> newest_;  // offset that was put of a partition
+  std::int64_t belated_ = 0;  // records that may have been put after newer ones
+  std::map<std::pair<kafka::TopicPartition, std::int64_t>, CleanHistory::Excuse>
+      skipped_;  // by the sink
   sim::SharedView<CleanHistory> history_;
   sim::SharedView<SourceTransactions> sources_;
   sim::SharedView<Obstacles> obstacles_;

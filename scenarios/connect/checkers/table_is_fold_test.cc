@@ -57,8 +57,11 @@ TEST(TableIsFold, ExcusesOnlyWhatATaskHadInHandWhenItWasGivenUp) {
     Witness witness(table_is_fold("users", "copy.users"));
     witness.state(record(0, 1, 7)).state(row("1"));
     if (in_hand > 0) {
-      witness.state(connect::SinkPut{
-          .connector = "sink", .partition = "users-0", .first = 0, .last = 0, .records = in_hand});
+      witness.state(connect::SinkPut{.connector = "sink",
+                                     .partition = {"users", 0},
+                                     .first = 0,
+                                     .last = 0,
+                                     .records = in_hand});
     }
     witness.state(connect::TaskCancelled{.connector = "sink"});
     for (std::int64_t extra = 0; extra < rows_too_many; ++extra)
@@ -91,14 +94,14 @@ TEST(TableIsFold, ExcusesRecordsThatAPowerLossTook) {  // K-INV-1
     const kafka::BrokerId broker(1);
     Witness witness(table_is_fold("users", "copy.users"));
     witness.state(kafka::BatchAppended{
-        .partition = "users-0", .broker = broker, .epoch = kafka::LeaderEpoch(0)});
+        .partition = {"users", 0}, .broker = broker, .epoch = kafka::LeaderEpoch(0)});
     witness.state(record(0, 1, 7));
     witness.state(kafka::LogFlushed{
-        .broker = broker, .partition = "users-0", .recovery_point = kafka::Offset(durable)});
+        .broker = broker, .partition = {"users", 0}, .recovery_point = kafka::Offset(durable)});
     witness.state(sim::NodeLostPower{.node = "broker-1"});
-    witness.state(kafka::LogLoaded{.broker = broker, .partition = "users-0"});
+    witness.state(kafka::LogLoaded{.broker = broker, .partition = {"users", 0}});
     witness.state(kafka::BecameLeader{
-        .partition = "users-0", .leader = broker, .epoch = kafka::LeaderEpoch(1)});
+        .partition = {"users", 0}, .leader = broker, .epoch = kafka::LeaderEpoch(1)});
     return witness.end().broken();
   };
 
@@ -108,7 +111,7 @@ TEST(TableIsFold, ExcusesRecordsThatAPowerLossTook) {  // K-INV-1
 
 TEST(TableIsFold, SaysWhyTheSinkHasNotWritten) {
   Witness witness(table_is_fold("users", "copy.users"));
-  witness.state(record(0, 1, 7)).state(connect::SinkPartitionsAssigned{"sink", 0, {"users-0"}});
+  witness.state(record(0, 1, 7)).state(connect::SinkPartitionsAssigned{"sink", 0, {{"users", 0}}});
 
   witness.state(connect::TaskFailed{"sink", 0, "Cannot ALTER TABLE"}).end();
 

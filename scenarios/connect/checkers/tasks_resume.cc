@@ -35,7 +35,7 @@ namespace {
 class TasksResumeFromOffsets : public Checker {
  public:
   TasksResumeFromOffsets(std::string offsets, const std::string& configs)
-      : offsets_topic_(std::move(offsets)), configs_partition_(configs + "-0") {}
+      : offsets_topic_(std::move(offsets)), configs_partition_{configs, 0} {}
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     history_.on_fact(event);
@@ -74,7 +74,7 @@ class TasksResumeFromOffsets : public Checker {
   struct Source {
     std::map<std::string, Writes> offsets{{"null", {}}};
     Confirmed confirmed;
-    std::string partition;  // of the offsets topic
+    kafka::TopicPartition partition;  // of the offsets topic
   };
   struct Connector {
     std::map<std::string, Source> sources;  // by source partition
@@ -100,21 +100,20 @@ class TasksResumeFromOffsets : public Checker {
     bool is_doubtful = false;
   };
 
-  Partition* internal(const std::string& name) {
-    return name == configs_partition_ || is_partition_of(name, offsets_topic_) ? &partitions_[name]
-                                                                               : nullptr;
+  Partition* internal(const kafka::TopicPartition& name) {
+    return name == configs_partition_ || name.topic == offsets_topic_ ? &partitions_[name]
+                                                                      : nullptr;
   }
 
   /// Whether a reader to the end must get what was committed there.
-  bool is_reliable(const std::string& name) {
+  bool is_reliable(const kafka::TopicPartition& name) {
     return !was_administered_ && !partitions_[name].is_doubtful &&
            history_->excuse(name) == nullptr && history_->excuse_from(name, {}) == nullptr;
   }
 
   bool on_broker_fact(const sim::TraceEvent& event) {
     if (const auto* appended = event.as<kafka::BatchAppended>()) {
-      if (appended->as_leader && is_partition_of(appended->partition, offsets_topic_))
-        append(*appended);
+      if (appended->as_leader && appended->partition.topic == offsets_topic_) append(*appended);
     } else if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
       auto* partition =
           advanced->partition == configs_partition_ ? internal(configs_partition_) : nullptr;
@@ -130,9 +129,9 @@ class TasksResumeFromOffsets : public Checker {
     } else if (const auto* moved = event.as<kafka::LogStartMoved>()) {
       if (auto* partition = internal(moved->partition)) partition->is_doubtful = true;
     } else if (const auto* grown = event.as<kafka::TopicGrown>()) {
-      was_administered_ |= internal(grown->topic + "-0") != nullptr;
+      was_administered_ |= internal({grown->topic, 0}) != nullptr;
     } else if (const auto* deleted = event.as<kafka::DeletionOrdered>()) {
-      was_administered_ |= internal(deleted->topic + "-0") != nullptr;
+      was_administered_ |= internal({deleted->topic, 0}) != nullptr;
     } else {
       return false;
     }
@@ -164,7 +163,7 @@ class TasksResumeFromOffsets : public Checker {
 
   bool on_worker_fact(const sim::TraceEvent& event, Findings& findings) {
     if (const auto* read = event.as<kafka::client::RecordDelivered>()) {
-      if (!is_partition_of(configs_partition_, read->partition.topic)) return true;
+      if (configs_partition_.topic != read->partition.topic) return true;
       auto& unread = workers_[event.node].unread_config;
       if (unread <= read->offset) unread.reset();
       workers_[event.node].next_config = read->offset + 1;
@@ -173,7 +172,7 @@ class TasksResumeFromOffsets : public Checker {
       if (const auto end = partitions_[configs_partition_].committed; end > kafka::Offset{})
         worker.unread_config = end - 1;
     } else if (const auto* started = event.as<connect::WorkerStarted>()) {
-      is_distributed_ = !started->group.empty() && partitions_.contains(offsets_topic_ + "-0");
+      is_distributed_ = !started->group.empty() && partitions_.contains({offsets_topic_, 0});
       const auto& unread = workers_[event.node].unread_config;
       const auto next = history_->transactions().next_visible(configs_partition_,
                                                               workers_[event.node].next_config);
@@ -337,13 +336,13 @@ class TasksResumeFromOffsets : public Checker {
   }
 
   std::string offsets_topic_;
-  std::string configs_partition_;
+  kafka::TopicPartition configs_partition_;
   sim::KindFilter kinds_;
   sim::SharedView<CleanHistory> history_;
   sim::SharedView<SourceTransactions> sources_;
   std::map<std::string, Connector> connectors_;
   std::map<sim::NodeId, Worker> workers_;
-  std::map<std::string, Partition> partitions_;
+  std::map<kafka::TopicPartition, Partition> partitions_;
   bool is_distributed_ = false;  // a standalone worker does not sync its offsets file
   bool was_administered_ = false;
   std::int64_t writes_ = 0;

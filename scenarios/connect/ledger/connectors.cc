@@ -229,10 +229,9 @@ void Connectors::on_offset_fact(const sim::TraceEvent& event) {
 bool Connectors::may_have_lost_offsets() const {
   const auto& history = topics_.history();
   const auto& logs = history.logs().partitions();
-  return !logs.contains(offsets_topic_ + "-0") || std::ranges::any_of(logs, [&](const auto& each) {
-    return is_partition_of(each.first, offsets_topic_) &&
-           (history.excuse(each.first) != nullptr ||
-            history.excuse_from(each.first, {}) != nullptr);
+  return !logs.contains({offsets_topic_, 0}) || std::ranges::any_of(logs, [&](const auto& each) {
+    return each.first.topic == offsets_topic_ && (history.excuse(each.first) != nullptr ||
+                                                  history.excuse_from(each.first, {}) != nullptr);
   });
 }
 

@@ -14,6 +14,7 @@
 #include "models/connect/cdc/cdc_settings.h"
 #include "models/connect/facts.h"
 #include "models/connect/jdbc/jdbc_facts.h"
+#include "models/protocol/ids.h"
 #include "scenarios/connect/ledger/stored_offsets.h"
 #include "scenarios/connect/plan/placed_connector.h"
 #include "scenarios/connect/views/source_transactions.h"
@@ -111,7 +112,7 @@ struct Connector {
   std::optional<Instant> first_put;
   std::set<std::string> tables_with_other_keys;  // in which an upsert changed another row
   /// The offsets of puts that were retried, by partition. The first attempt may have been committed.
-  std::map<std::string, std::set<std::int64_t>> put_again;
+  std::map<kafka::TopicPartition, std::set<std::int64_t>> put_again;
 
   /// The setting's value in lower case, or `otherwise` where it is not set.
   std::string setting(const std::string& key, std::string_view otherwise = {}) const;
@@ -138,7 +139,7 @@ class Connectors {
  private:
   using Handler = void (Connectors::*)(const sim::TraceEvent&);
   using Letter =
-      std::tuple<std::string, std::string, std::int64_t>;  // connector, partition, offset
+      std::tuple<std::string, kafka::TopicPartition, std::int64_t>;  // connector, partition, offset
   struct OpenLetter {
     sim::NodeId worker;
     Outcome outcome;  // if the write fails
@@ -178,7 +179,7 @@ class Connectors {
   std::string offsets_topic_;
   std::map<Letter, OpenLetter> open_letters_;  // dead letters that Kafka has not answered
   /// Records that a sink went on without, by connector and partition: its put() does not hold them.
-  std::map<std::pair<std::string, std::string>, std::set<std::int64_t>> skipped_;
+  std::map<std::pair<std::string, kafka::TopicPartition>, std::set<std::int64_t>> skipped_;
 };
 
 /// The key of a JDBC source's `query`, or of a table without a primary key; may be empty.

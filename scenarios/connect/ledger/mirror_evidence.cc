@@ -221,7 +221,7 @@ Grant MirrorEvidence::loss_in_kafka(const RowDifference& row, const KeyChange& l
   }
   if (!was_overtaken(row)) return {};
   for (const auto& [partition, logs] : history.logs().partitions()) {
-    if (!is_partition_of(partition, *route_.capture.topic())) continue;
+    if (partition.topic != *route_.capture.topic()) continue;
     if (const auto* lost = history.excuse_since(partition, last.fact)) return lost->grant();
   }
   return {};

@@ -79,7 +79,7 @@ void AppliedConfigs::on_fact(const sim::TraceEvent& event) {
   event.subscribe_to<kafka::BatchAppended, kafka::client::RecordDelivered,
                      kafka::client::RecordSent, kafka::client::PositionSet, sim::NodeStarted>();
   if (const auto* appended = event.as<kafka::BatchAppended>()) {
-    if (appended->as_leader && is_partition_of(appended->partition, topic_))
+    if (appended->as_leader && appended->partition.topic == topic_)
       append(appended->bytes, appended->base_offset.value());
   } else if (const auto* sent = event.as<kafka::client::RecordSent>()) {
     if (sent->partition.topic == topic_ && sent->client.starts_with(client_))

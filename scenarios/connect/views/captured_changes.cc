@@ -46,7 +46,8 @@ void CapturedChanges::on_fact(const sim::TraceEvent& event) {
   has_struck_ = has_struck_ || event.as<sim::FaultStruck>() != nullptr;
   if (const auto* led = event.as<kafka::BecameLeader>();
       led != nullptr &&
-      led->partition == connect::setting_in(capture_.settings.history, "kafka.topic") + "-0")
+      led->partition ==
+          kafka::TopicPartition{connect::setting_in(capture_.settings.history, "kafka.topic"), 0})
     ++history_leaders_;
   if (const auto deleting = TopicIncarnation::deleting_at(event))
     is_history_deleted_ =
@@ -190,7 +191,7 @@ std::optional<CapturedChanges::Excuse> CapturedChanges::why_structures_lack() co
   if (is_history_deleted_)
     return Excuse::by(excuses::deleted_schema_history,
                       Phrase("the connector's schema history topic {} was deleted", topic));
-  if (const auto* lost = history_->excuse(topic + "-0"))
+  if (const auto* lost = history_->excuse({topic, 0}))
     return Excuse{Phrase("the connector's schema history is incomplete: {}", lost->why),
                   lost->clause, lost->entry};
   if (has_unlogged_)

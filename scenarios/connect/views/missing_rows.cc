@@ -72,7 +72,7 @@ std::optional<RowTracker::Excuse> RowTracker::excuse_of(const Place& place) cons
   if (const auto unwritten = unwritten_.find({place.partition, place.offset.value()});
       unwritten != unwritten_.end() && was_put(place))
     return unwritten->second;
-  const auto topic = deleted_topics_.find(topic_of(place.partition));
+  const auto topic = deleted_topics_.find(place.partition.topic);
   // A sink takes its position along into the next topic of that name.
   if (topic != deleted_topics_.end() && (place.fact < topic->second || was_put(place)))
     return Excuse::by(excuses::deleted_topic,

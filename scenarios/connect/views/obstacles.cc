@@ -116,7 +116,7 @@ void Obstacles::on_connect_fact(const sim::TraceEvent& event) {
     connectors_[removed->connector].is_removed = true;
   } else if (const auto* assigned = event.as<connect::SinkPartitionsAssigned>()) {
     for (const auto& partition : assigned->partitions)
-      connectors_[assigned->connector].topics.insert(topic_of(partition));
+      connectors_[assigned->connector].topics.insert(partition.topic);
   } else if (const auto* written = event.as<connect::SinkRowsWritten>()) {
     if (written->without_row == 0) return;
     connectors_[written->connector].adds_no_rows = Obstacle{
@@ -170,7 +170,7 @@ void Obstacles::on_broker_fact(const sim::TraceEvent& event) {
 void Obstacles::on_group_fact(const sim::TraceEvent& event) {
   if (const auto* failed = event.as<kafka::client::RecordFailed>()) {
     // Only the response says what is invalid, such as a record without a key in a compacted topic.
-    const auto refused = refused_.find(to_string(failed->partition));
+    const auto refused = refused_.find(failed->partition);
     if (refused != refused_.end() && invalid_.erase(refused->first) > 0)
       refused->second.why += ": " + failed->message;
   } else if (const auto* changed = event.as<kafka::GroupStateChanged>()) {
@@ -248,14 +248,14 @@ Obstacle Obstacles::of_row(const RowTracker& rows, const std::string& key) const
     }
     case RowTracker::Stage::stored: {
       const auto& place = places.back();
-      if (auto known = of_connector("sink", topic_of(place.partition))) return *known;
+      if (auto known = of_connector("sink", place.partition.topic)) return *known;
       for (const auto& group : sink_groups()) {
         if (auto known = of_group(group)) {
           known->why = Phrase("the sink's group {} has not consumed it: {}", group, known->why);
           return *known;
         }
       }
-      const auto unread = why_unread(topic_of(place.partition));
+      const auto unread = why_unread(place.partition.topic);
       return {Phrase("it is at offset {} of {}, and {}", place.offset, place.partition,
                      unread.value_or(Phrase("no sink has written it"))),
               {place.fact},
@@ -263,7 +263,7 @@ Obstacle Obstacles::of_row(const RowTracker& rows, const std::string& key) const
     }
     case RowTracker::Stage::written:
       for (const auto& [name, connector] : connectors_) {
-        if (connector.adds_no_rows && connector.topics.contains(topic_of(places.back().partition)))
+        if (connector.adds_no_rows && connector.topics.contains(places.back().partition.topic))
           return *connector.adds_no_rows;
       }
       return {Phrase("the sink reports that it has written offset {} of {}, but the row is not in "
@@ -289,8 +289,7 @@ std::optional<Obstacle> Obstacles::of_topic(const std::string& topic) const {
     return found->second;
   std::optional<Obstacle> latest;
   for (const auto& [partition, refusal] : refused_) {
-    if (is_partition_of(partition, topic) && (!latest || latest->facts < refusal.facts))
-      latest = refusal;
+    if (partition.topic == topic && (!latest || latest->facts < refusal.facts)) latest = refusal;
   }
   return latest;
 }

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "models/protocol/ids.h"
 #include "scenarios/connect/views/connector_states.h"
 #include "scenarios/connect/views/row_tracker.h"
 #include "sim/base/cached_map.h"
@@ -100,8 +101,10 @@ class Obstacles {
   bool has_placeholders_ = false;
   std::optional<Obstacle> worker_;                  // it cannot start
   std::map<std::string, Obstacle> refused_topics_;  // that cannot be created
-  std::set<std::string> invalid_;  // partitions whose refusal awaits the reason in the response
-  std::map<std::string, Obstacle> refused_;      // the last refusal of a produce, by partition
+  std::set<kafka::TopicPartition>
+      invalid_;  // partitions whose refusal awaits the reason in the response
+  std::map<kafka::TopicPartition, Obstacle>
+      refused_;                                  // the last refusal of a produce, by partition
   std::map<std::string, Obstacle> exits_;        // why its program ended, by machine
   std::map<std::string, std::string> machines_;  // the last one known of a group
   std::map<std::string, Obstacle> states_;       // of groups that are not stable

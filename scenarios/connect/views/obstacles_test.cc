@@ -42,7 +42,7 @@ class Waiting {
   Waiting& stored() {
     return read().state(
         connect::RecordProduced{.connector = "source",
-                                .partition = "items-0",
+                                .partition = {"items", 0},
                                 .offset = 7,
                                 .source_partition = R"({"protocol":"1","table":"src.items"})",
                                 .source_offset = R"({"incrementing":1})"});
@@ -68,7 +68,7 @@ TEST(Obstacles, SayHowFarARowCameWhereNobodyNamesAReason) {
       Waiting()
           .stored()
           .state(connect::SinkPutCompleted{
-              .connector = "sink", .partition = "items-0", .first = 7, .last = 7})
+              .connector = "sink", .partition = {"items", 0}, .first = 7, .last = 7})
           .why(),
       "the sink reports that it has written offset 7 of items-0, but the row is not in the table");
 }
@@ -101,7 +101,7 @@ TEST(Obstacles, BlameAMissingSocketTimeoutOnlyIfItIsMissing) {
 
 TEST(Obstacles, ForgetWhatWasOvercome) {
   const connect::TaskFailed failed{.connector = "sink", .reason = "the database is away"};
-  const connect::SinkPutCompleted put{.connector = "sink", .partition = "other-0"};
+  const connect::SinkPutCompleted put{.connector = "sink", .partition = {"other", 0}};
 
   EXPECT_EQ(Waiting()
                 .stored()

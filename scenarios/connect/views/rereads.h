@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "models/connect/facts.h"
+#include "models/protocol/ids.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -21,7 +22,7 @@ class Rereads {
 
   void on_fact(const sim::TraceEvent& event);
   /// Whether Kafka stored such a repetition there.
-  bool has(const std::string& partition, std::int64_t offset) const {
+  bool has(const kafka::TopicPartition& partition, std::int64_t offset) const {
     return places_.contains({partition, offset});
   }
 
@@ -40,7 +41,7 @@ class Rereads {
   std::map<std::pair<std::string, std::int32_t>, sim::EventId> newest_;       // start of each task
   std::map<Record, sim::EventId> covered_;                                    // by which commit
   std::set<Record> repeated_;
-  std::set<std::pair<std::string, std::int64_t>> places_;
+  std::set<std::pair<kafka::TopicPartition, std::int64_t>> places_;
   bool is_distributed_ = false;  // a standalone worker may lose its file of offsets in a crash
   bool fault_has_struck_ = false;
   bool may_write_late_ =

@@ -62,7 +62,7 @@ void RowCopies::add(const RowTracker::Place& place, Places& places) {
     places.emplace(std::pair(place.partition, base + (place.offset - batch->first)), append);
 }
 
-const RowCopies::Appends& RowCopies::appends_of(const std::string& partition) {
+const RowCopies::Appends& RowCopies::appends_of(const kafka::TopicPartition& partition) {
   const auto [known, is_new] = appends_.try_emplace(partition);
   if (!is_new) return known->second;
   for (const auto& [broker, log] : rows_.logs().partitions().at(partition).replicas) {

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "models/protocol/ids.h"
 #include "scenarios/connect/views/row_tracker.h"
 #include "sim/base/cached_map.h"
 #include "sim/trace/fact.h"
@@ -33,13 +34,13 @@ class RowCopies {
   /// By what a batch holds, for equal bytes have an equal digest: where it begins, and its append.
   using Appends = std::map<std::uint32_t, std::map<kafka::Offset, sim::EventId>>;
   /// Where a record stands, and the append that brought it there.
-  using Places = std::map<std::pair<std::string, kafka::Offset>, sim::EventId>;
+  using Places = std::map<std::pair<kafka::TopicPartition, kafka::Offset>, sim::EventId>;
 
-  const Appends& appends_of(const std::string& partition);
+  const Appends& appends_of(const kafka::TopicPartition& partition);
   void add(const RowTracker::Place& place, Places& places);
 
   const RowTracker& rows_;
-  std::map<std::string, Appends> appends_;                  // by partition
+  std::map<kafka::TopicPartition, Appends> appends_;
   CachedMap<std::string, std::set<sim::EventId>> commits_;  // by key
 };
 

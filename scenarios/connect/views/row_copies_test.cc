@@ -37,7 +37,7 @@ class StandsTwice {
     return id;
   }
   sim::EventId append(std::int64_t offset, std::uint32_t digest) {
-    return state(kafka::BatchAppended{.partition = "items-0",
+    return state(kafka::BatchAppended{.partition = {"items", 0},
                                       .broker = kafka::BrokerId(1),
                                       .as_leader = true,
                                       .base_offset = kafka::Offset(offset),
@@ -49,7 +49,7 @@ class StandsTwice {
     const std::string position = R"({"incrementing":1})";
     state(connect::RecordRead{
         .source_partition = table, .source_offset = position, .value = "Struct{id=1}"});
-    state(connect::RecordProduced{.partition = "items-0",
+    state(connect::RecordProduced{.partition = {"items", 0},
                                   .offset = offset,
                                   .source_partition = table,
                                   .source_offset = position});

@@ -15,6 +15,7 @@
 #include "models/connect/facts.h"
 #include "models/connect/jdbc/jdbc_facts.h"
 #include "models/database/facts.h"
+#include "models/protocol/ids.h"
 #include "scenarios/connect/plan/row_route.h"
 #include "scenarios/connect/views/carried_value.h"
 #include "scenarios/connect/views/query_rows.h"
@@ -36,7 +37,7 @@ class RowTracker {
 
   /// Where Kafka stored a row.
   struct Place {
-    std::string partition;
+    kafka::TopicPartition partition;
     kafka::Offset offset;
     kafka::LeaderEpoch epoch;
     sim::EventId fact;         // that told of it
@@ -57,9 +58,9 @@ class RowTracker {
     /// several partitions, between which there is no order (C-JSO-85), or one whose worker had died
     /// came late.
     bool is_overtaken() const { return has_arrived && (partitions.size() > 1 || unanswered > 0); }
-    std::int64_t unanswered = 0;       // records of any version that Kafka has not acknowledged
-    bool has_arrived = false;          // the last version, in the target
-    std::set<std::string> partitions;  // that have a record of any version
+    std::int64_t unanswered = 0;  // records of any version that Kafka has not acknowledged
+    bool has_arrived = false;     // the last version, in the target
+    std::set<kafka::TopicPartition> partitions;  // that have a record of any version
     database::CommitNumber commit{};
     sim::EventId fact;
     std::optional<CleanHistory::Excuse> skipped{};  // the source went on without its last version
@@ -217,7 +218,8 @@ class RowTracker {
   sim::KindFilter connect_kinds_;
   sim::KindFilter row_kinds_;
   SkippedRecords skipped_;
-  std::map<std::pair<std::string, std::int64_t>, Excuse> unwritten_;  // that sinks went on without
+  std::map<std::pair<kafka::TopicPartition, std::int64_t>, Excuse>
+      unwritten_;  // that sinks went on without
   /// What was read at one source partition and offset: one row or, where the mode has no offsets of
   /// its own, rows in the order of their reading.
   struct Reading {
@@ -234,10 +236,12 @@ class RowTracker {
   std::int64_t readings_ = 0;
   std::optional<std::string> own_partition_;  // the last source partition that named the table
 
-  std::map<sim::EventId, std::pair<Reading::Row, Place>> uncommitted_;          // by RecordRead
-  std::string connector_;                                                       // the source
-  CachedMap<std::string, std::map<kafka::Offset, kafka::LeaderEpoch>> epochs_;  // as acknowledged
-  std::map<std::string, std::map<std::int64_t, std::int64_t>> puts_;  // partition: first, end
+  std::map<sim::EventId, std::pair<Reading::Row, Place>> uncommitted_;  // by RecordRead
+  std::string connector_;                                               // the source
+  CachedMap<kafka::TopicPartition, std::map<kafka::Offset, kafka::LeaderEpoch>>
+      epochs_;  // as acknowledged
+  std::map<kafka::TopicPartition, std::map<std::int64_t, std::int64_t>>
+      puts_;  // partition: first, end
   std::map<std::string, sim::EventId> deleted_topics_;
 };
 

@@ -125,8 +125,7 @@ LOGQUAKE_HOT void RowTracker::note_produced(const connect::RecordProduced& produ
   auto& reads = reads_[produced.source_partition];
   const auto read = reads.find(produced.source_offset);
   if (read == reads.end() || read->second.rows.empty()) return;
-  if (!is_partition_of(produced.partition, topic_))
-    topic_ = topic_of(produced.partition);  // routed
+  if (produced.partition.topic != topic_) topic_ = produced.partition.topic;  // routed
   auto& rows = read->second.rows;
   // Rows with one timestamp share a source offset, and two partitions acknowledge them in any order.
   auto own = std::ranges::find(rows, produced.read, &Reading::Row::read);

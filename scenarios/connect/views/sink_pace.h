@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "models/connect/facts.h"
+#include "models/protocol/ids.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -29,7 +30,8 @@ class SinkPace {
   bool has_advanced_since(Instant time) const { return advanced_ && *advanced_ >= time; }
 
  private:
-  std::map<std::pair<std::string, std::string>, std::int64_t> ends_;  // by connector and partition
+  std::map<std::pair<std::string, kafka::TopicPartition>, std::int64_t>
+      ends_;  // by connector and partition
   std::optional<Instant> advanced_;
 };
 

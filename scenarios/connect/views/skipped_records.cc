@@ -9,7 +9,7 @@ namespace logquake::scenario {
 void SkippedRecords::deliver(const kafka::client::RecordDelivered& fact,
                              const CleanHistory& history) {
   if (!fact.group.starts_with("connect-")) return;
-  const auto name = to_string(fact.partition);
+  const auto name = fact.partition;
   go_on_at(name, fact.offset, history);
   reached_[name] = fact.offset + 1;
   auto& runs = delivered_[name];
@@ -26,7 +26,7 @@ void SkippedRecords::deliver(const kafka::client::RecordDelivered& fact,
 
 void SkippedRecords::place(const kafka::client::PositionSet& fact, const CleanHistory& history) {
   if (!fact.group.starts_with("connect-")) return;
-  const auto name = to_string(fact.partition);
+  const auto name = fact.partition;
   if (fact.why == "committed") return resume_at(name, fact.offset, history);
   if (fact.why != "truncation") return;
   go_on_at(name, fact.offset, history);
@@ -34,7 +34,7 @@ void SkippedRecords::place(const kafka::client::PositionSet& fact, const CleanHi
 }
 
 // C-SNK-10: a committed offset has no leader epoch, so it counts in a new log as in the lost one.
-void SkippedRecords::resume_at(const std::string& name, kafka::Offset position,
+void SkippedRecords::resume_at(const kafka::TopicPartition& name, kafka::Offset position,
                                const CleanHistory& history) {
   if (history.excuse(name) == nullptr) return;
   std::map<kafka::Offset, const CleanHistory::Excuse*> lost;  // by the last record read there
@@ -57,7 +57,7 @@ void SkippedRecords::resume_at(const std::string& name, kafka::Offset position,
 }
 
 // No new epoch tells the consumer of a tear: if the log has grown to its position, it goes on.
-void SkippedRecords::go_on_at(const std::string& name, kafka::Offset position,
+void SkippedRecords::go_on_at(const kafka::TopicPartition& name, kafka::Offset position,
                               const CleanHistory& history) {
   const auto tear = history.tear(name);
   if (!tear.excuse || partitions_[name].torn == tear.excuse) return;
@@ -67,7 +67,7 @@ void SkippedRecords::go_on_at(const std::string& name, kafka::Offset position,
     partition.stale.insert_or_assign(offset, *tear.excuse);
 }
 
-std::optional<CleanHistory::Excuse> SkippedRecords::excuse(const std::string& partition,
+std::optional<CleanHistory::Excuse> SkippedRecords::excuse(const kafka::TopicPartition& partition,
                                                            kafka::Offset offset) const {
   const auto found = partitions_.find(partition);
   if (found == partitions_.end() || found->second.fresh < offset) return std::nullopt;

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "models/client/facts.h"
+#include "models/protocol/ids.h"
 #include "scenarios/kafka/views/clean_history.h"
 
 namespace logquake::scenario {
@@ -18,7 +19,7 @@ class SkippedRecords {
   /// Where the new log is shorter than its position, a sink is put at that log's end.
   void place(const kafka::client::PositionSet& fact, const CleanHistory& history);
   /// Why the record that stands at the offset now was passed over; nothing where it was not.
-  std::optional<CleanHistory::Excuse> excuse(const std::string& partition,
+  std::optional<CleanHistory::Excuse> excuse(const kafka::TopicPartition& partition,
                                              kafka::Offset offset) const;
 
  private:
@@ -32,12 +33,14 @@ class SkippedRecords {
     kafka::Offset to;
     kafka::LeaderEpoch epoch;
   };
-  void resume_at(const std::string& name, kafka::Offset position, const CleanHistory& history);
-  void go_on_at(const std::string& name, kafka::Offset position, const CleanHistory& history);
+  void resume_at(const kafka::TopicPartition& name, kafka::Offset position,
+                 const CleanHistory& history);
+  void go_on_at(const kafka::TopicPartition& name, kafka::Offset position,
+                const CleanHistory& history);
 
-  std::map<std::string, Partition> partitions_;
-  std::map<std::string, std::vector<Run>> delivered_;
-  std::map<std::string, kafka::Offset> reached_;  // behind the last delivered
+  std::map<kafka::TopicPartition, Partition> partitions_;
+  std::map<kafka::TopicPartition, std::vector<Run>> delivered_;
+  std::map<kafka::TopicPartition, kafka::Offset> reached_;  // behind the last delivered
 };
 
 }  // namespace logquake::scenario

@@ -14,7 +14,7 @@ class Reading {
  public:
   explicit Reading(int last_offset) {
     simulation_.record(kafka::BatchAppended{
-        .partition = "t-0", .broker = broker_, .last_offset = kafka::Offset(last_offset)});
+        .partition = {"t", 0}, .broker = broker_, .last_offset = kafka::Offset(last_offset)});
   }
   void deliver(int offset, int epoch) {
     kafka::client::RecordDelivered fact{
@@ -31,14 +31,14 @@ class Reading {
   }
   void lead(int epoch) {
     simulation_.record(kafka::BecameLeader{
-        .partition = "t-0", .leader = broker_, .epoch = kafka::LeaderEpoch(epoch)});
+        .partition = {"t", 0}, .leader = broker_, .epoch = kafka::LeaderEpoch(epoch)});
   }
   void lose_the_log() {
     simulation_.record(sim::NodeLostPower{.node = "broker-1"});
-    simulation_.record(kafka::LogLoaded{.broker = broker_, .partition = "t-0"});
+    simulation_.record(kafka::LogLoaded{.broker = broker_, .partition = {"t", 0}});
   }
   bool is_excused(int offset) const {
-    return skipped_.excuse("t-0", kafka::Offset(offset)).has_value();
+    return skipped_.excuse({"t", 0}, kafka::Offset(offset)).has_value();
   }
 
  private:

@@ -137,13 +137,12 @@ void SourceTransactions::note_early_resumes(const sim::TraceEvent& event) {
 
 void SourceTransactions::note_rewinds(const sim::TraceEvent& event) {
   if (const auto* appended = event.as<kafka::BatchAppended>()) {
-    was_administered_ |= appended->as_leader &&
-                         is_partition_of(appended->partition, offsets_topic_) &&
+    was_administered_ |= appended->as_leader && appended->partition.topic == offsets_topic_ &&
                          !kafka::wire::has_transactional_bit(appended->bytes);
   } else if (const auto* grown = event.as<kafka::TopicGrown>()) {
     was_administered_ |= grown->topic == offsets_topic_;
   } else if (const auto* moved = event.as<kafka::LogStartMoved>()) {
-    was_administered_ |= is_partition_of(moved->partition, offsets_topic_);
+    was_administered_ |= moved->partition.topic == offsets_topic_;
   } else if (const auto deleting = TopicIncarnation::deleting_at(event)) {
     was_administered_ |= deleting->name() == offsets_topic_;
   } else if (const auto* began = event.as<kafka::client::TransactionBegan>()) {
@@ -176,7 +175,7 @@ void SourceTransactions::commit(const Transaction& transaction) {
     if (const auto write = writes.find({digest(key), digest(record->source_offset)});
         write != writes.end()) {
       offsets_topic_ = write->second.topic;
-      sources_[record->connector].offset_partitions.insert(to_string(write->second));
+      sources_[record->connector].offset_partitions.insert(write->second);
     } else {
       done.without_offset.push_back(*record);
     }

@@ -10,6 +10,7 @@
 
 #include "models/client/facts.h"
 #include "models/connect/facts.h"
+#include "models/protocol/ids.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "sim/trace/kind_filter.h"
 #include "sim/trace/shared_view.h"
@@ -64,7 +65,7 @@ class SourceTransactions {
   };
   struct Source {
     std::vector<Transaction> transactions;
-    std::set<std::string> offset_partitions;
+    std::set<kafka::TopicPartition> offset_partitions;
     std::set<std::string> modes;
     std::set<sim::NodeId> uncommitted;  // workers that have read records since their last commit
     std::vector<StaleRead> stale_reads;
@@ -91,9 +92,11 @@ class SourceTransactions {
   std::vector<Commit> committed_;
   std::map<std::string, Source> sources_;
   std::string offsets_topic_;
-  bool was_administered_ = false;                         // that topic
-  std::map<std::string, std::set<std::string>> leaders_;  // of each partition, by their own belief
-  std::map<std::string, sim::EventId> contested_since_;   // when a partition got a second one
+  bool was_administered_ = false;  // that topic
+  std::map<kafka::TopicPartition, std::set<std::string>>
+      leaders_;  // of each partition, by their own belief
+  std::map<kafka::TopicPartition, sim::EventId>
+      contested_since_;  // when a partition got a second one
   std::set<std::string> committed_clients_;
   std::set<std::string> committed_groups_;
   std::set<std::string> read_uncommitted_;  // topics

@@ -13,7 +13,7 @@ LOGQUAKE_HOT void UnwrittenChanges::on_fact(const sim::TraceEvent& event) {
   event.subscribe_to<kafka::client::RecordAcknowledged, kafka::client::RecordDelivered,
                      connect::RecordProduced, connect::SinkPutCompleted>();
   const auto note = [](std::map<Place, Record>& records, const auto& fact) {
-    const Place place(to_string(fact.partition), fact.offset.value());
+    const Place place(fact.partition, fact.offset.value());
     records.insert_or_assign(records.end(), place,
                              Record(place, fact.key_digest, fact.value_digest));
   };

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "models/database/binlog/binary_log.h"
+#include "models/protocol/ids.h"
 #include "scenarios/connect/plan/mirror.h"
 
 namespace logquake::scenario {
@@ -24,7 +25,7 @@ class UnwrittenChanges {
   /// Of the transaction that begins there; without a file, of any snapshot.
   bool has_any(const database::BinlogPosition& transaction) const;
   /// The partitions and offsets of those records.
-  std::vector<std::pair<std::string, std::int64_t>> places_of(
+  std::vector<std::pair<kafka::TopicPartition, std::int64_t>> places_of(
       const database::BinlogPosition& transaction) const;
   /// Whether any record was streamed from there.
   bool knows(const database::BinlogPosition& transaction) const {
@@ -32,7 +33,7 @@ class UnwrittenChanges {
   }
 
  private:
-  using Place = std::pair<std::string, std::int64_t>;  // partition and offset
+  using Place = std::pair<kafka::TopicPartition, std::int64_t>;  // partition and offset
   /// With the digests of key and value: a log that has lost its end gives offsets out again.
   using Record = std::tuple<Place, std::int64_t, std::int64_t>;
 

@@ -28,13 +28,13 @@ TEST(UnwrittenChanges, AreThoseWhoseOffsetWentToAnotherRecordBeforeTheSinkCame) 
         .partition = partition, .offset = kafka::Offset(0), .value_digest = position});
     witness.state(connect::RecordProduced{
         .connector = "cdc",
-        .partition = "t-0",
+        .partition = {"t", 0},
         .source_offset = format(R"({{"file":"f","pos":{},"row":1}})", position)});
   }
 
   witness.state(kafka::client::RecordDelivered{.partition = partition, .value_digest = 200});
   EXPECT_TRUE(changes.has_any({"f", 200}));
-  witness.state(connect::SinkPutCompleted{.connector = "sink", .partition = "t-0"});
+  witness.state(connect::SinkPutCompleted{.connector = "sink", .partition = {"t", 0}});
 
   EXPECT_TRUE(changes.has_any({"f", 100}));
   EXPECT_FALSE(changes.has_any({"f", 200}));

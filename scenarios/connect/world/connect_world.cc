@@ -116,11 +116,11 @@ std::vector<DeadEnd> ConnectWorld::stuck_on_postgres() const {
       if (const auto held = capture->history().why_held_back())
         all.push_back(dead_end(each, *held.excuse, held.why));
     } else if (each.kind == pending_sink &&
-               obstacles_->rejects_placeholder(topic_of(each.subject))) {
+               obstacles_->rejects_placeholder(kafka::parse_topic_partition(each.subject)->topic)) {
       all.push_back(
           dead_end(each, excuses::toast_placeholder,
                    Phrase("the placeholder for an unchanged large value is not valid JSON"),
-                   {report::topic_scope(topic_of(each.subject))}));
+                   {report::topic_scope(kafka::parse_topic_partition(each.subject)->topic)}));
     }
   }
   return all;
@@ -165,9 +165,9 @@ std::vector<Pending> ConnectWorld::pending() const {
       plan_.uncompared, std::back_inserter(topics),
       [this](const std::string& topic) { return obstacles_->rejects_placeholder(topic); });
   for (const auto& [partition, line] : view_.sinks_behind(topics)) {
-    const auto obstacle = obstacles_->of_sink_lag(topic_of(partition));
+    const auto obstacle = obstacles_->of_sink_lag(partition.topic);
     pending.push_back({line, "C-INV-60", obstacle ? obstacle->why : Phrase(),
-                       std::string(pending_sink), partition});
+                       std::string(pending_sink), to_string(partition)});
   }
   return pending;
 }

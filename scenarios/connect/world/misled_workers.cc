@@ -10,11 +10,11 @@
 namespace logquake::scenario {
 
 MisledWorkers::MisledWorkers(std::string config_topic, std::shared_ptr<const CleanHistory> history)
-    : partition_(std::move(config_topic) + "-0"), history_(std::move(history)) {}
+    : partition_{std::move(config_topic), 0}, history_(std::move(history)) {}
 
 void MisledWorkers::on_fact(const sim::TraceEvent& event) {
   if (const auto* read = event.as<kafka::client::RecordDelivered>()) {
-    if (event.node_name.starts_with("connect-") && to_string(read->partition) == partition_)
+    if (event.node_name.starts_with("connect-") && read->partition == partition_)
       readers_[std::string(event.node_name)] = read->offset;
   } else if (const auto* leads = event.as<kafka::BecameLeader>()) {
     if (leads->partition != partition_ || loss() == nullptr) return;

@@ -7,6 +7,7 @@
 #include <set>
 #include <string>
 
+#include "models/protocol/ids.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "sim/simulation.h"
 #include "sim/trace/fact.h"
@@ -25,7 +26,7 @@ class MisledWorkers {
   void treat(sim::Simulation& simulation, sim::Node& terminal) const;
 
  private:
-  std::string partition_;
+  kafka::TopicPartition partition_;
   std::shared_ptr<const CleanHistory> history_;
   bool has_lost_ = false;
   std::map<std::string, kafka::Offset> readers_;  // what nodes read last, in their present lives

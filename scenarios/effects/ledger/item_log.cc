@@ -266,7 +266,7 @@ void ItemLog::read_topics(Observation& observation) const {
       }
       for (const auto& lag : lags) {
         if (lag.partition == records.name && stored.offset >= lag.offset && !item.now().empty())
-          item.backlog = {lag.program, lag.partition, lag.offset};
+          item.backlog = {lag.program, to_string(lag.partition), lag.offset};
       }
       if (!key.empty() && !item.now().empty()) add_by_key(item, key, keys);
       observation.items.push_back(std::move(item));

@@ -55,7 +55,7 @@ class ItemLog {
   Items items_;
   std::set<std::string> compacted_;
   std::map<std::string, Items> stored_;  // by node
-  std::map<std::pair<std::string, std::int64_t>, std::map<std::string, int>>
+  std::map<std::pair<kafka::TopicPartition, std::int64_t>, std::map<std::string, int>>
       fetches_;  // by record and program
   mutable std::int64_t revision_ = 0;
 };

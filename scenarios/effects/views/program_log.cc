@@ -45,7 +45,7 @@ bool ProgramLog::is_tested(std::string_view node) const {
 void ProgramLog::on_fact(const sim::TraceEvent& event, Duration at) {
   note_rows(event, at);
   if (const auto* batch = event.as<kafka::BatchAppended>(); batch != nullptr && !batch->as_leader)
-    add_once(observation_.replicated_topics, std::string(topic_part(batch->partition)));
+    add_once(observation_.replicated_topics, batch->partition.topic);
   if (const auto* created = event.as<kafka::TopicCreated>();
       created != nullptr && created->automatic && at >= observation_.first_input)
     add_once(observation_.late_topics, created->topic);
@@ -91,7 +91,7 @@ void ProgramLog::note_rows(const sim::TraceEvent& event, Duration at) {
 
 // What a user's command does is no step. But it may be the first to use a store, or to miss a table.
 void ProgramLog::note_command(const sim::TraceEvent& event, Duration at) {
-  const std::string name(topic_part(test_client_node));
+  const std::string name(without_number(test_client_node));
   if (const auto* sent = event.as<ProgramBytesSent>()) {
     note_bytes(sent->content, event.at,
                {.program = name, .node = test_client_node, .peer = sent->to, .at = at});
@@ -130,10 +130,9 @@ void ProgramLog::note_model(const sim::TraceEvent& event, Duration at) {
     write.at = puts_[put->connector];
     write.done_at = at;
     if (write.last_at > write.at) add_own(std::move(write), "connector " + put->connector);
-    add_own(commit(Step::Kind::sink, topic_part(put->partition), 1ms),
-            "connector " + put->connector);
+    add_own(commit(Step::Kind::sink, put->partition.topic, 1ms), "connector " + put->connector);
   } else if (const auto* produced = event.as<connect::RecordProduced>()) {
-    add_own(commit(Step::Kind::source, topic_part(produced->partition), 1ms),
+    add_own(commit(Step::Kind::source, produced->partition.topic, 1ms),
             "connector " + produced->connector);
   } else if (const auto* emitted = event.as<streams::RecordEmitted>()) {
     constexpr Duration until_sent = 200ms;  // Streams has linger.ms=100
@@ -145,23 +144,23 @@ void ProgramLog::note_kafka(const sim::TraceEvent& event, Step step) {
   step.peer = "Kafka";
   step.broker = last_brokers_[step.node];
   if (const auto* started = event.as<traffic::FetchStarted>()) {
-    observation_.fetchers[started->partition] = step.node;
+    observation_.fetchers[to_string(started->partition)] = step.node;
     if (without_offset_.erase({step.node, started->partition}) > 0 && started->offset > 0)
-      add_once(observation_.skipped_partitions, started->partition);
+      add_once(observation_.skipped_partitions, to_string(started->partition));
   } else if (const auto* known = event.as<traffic::OffsetFetched>()) {
     if (known->offset < 0) without_offset_.emplace(step.node, known->partition);
   } else if (const auto* produce = event.as<traffic::ProduceSent>()) {
-    step.topic = topic_part(produce->partition);
+    step.topic = produce->partition.topic;
     add(step, Step::Kind::produce, "Produce to " + step.topic);
   } else if (const auto* fetched = event.as<traffic::Fetched>()) {
-    step.topic = topic_part(fetched->partition);
+    step.topic = fetched->partition.topic;
     uncommitted_[{step.node, fetched->partition}] = fetched->last_offset;
     add(step, Step::Kind::fetch, "Fetch from " + step.topic);
   } else if (const auto* commit = event.as<traffic::CommitSent>()) {
     const auto last = uncommitted_.find({step.node, commit->partition});
     if (last == uncommitted_.end() || commit->offset < last->second) return;
     if (commit->offset > last->second) uncommitted_.erase(last);
-    step.topic = topic_part(commit->partition);
+    step.topic = commit->partition.topic;
     add(step, Step::Kind::commit,
         format("{}OffsetCommit of {}", commit->is_transactional ? "Txn" : "", step.topic));
   }

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "models/protocol/ids.h"
 #include "scenarios/effects/plan/observation.h"
 #include "scenarios/effects/workloads/store_reader.h"
 #include "scenarios/user_programs/plan/program_plan.h"
@@ -59,9 +60,9 @@ class ProgramLog {
   std::vector<std::string> changes_;      // of the commit that is being reported
   Step last_commit_;                      // of any client
   std::map<std::string, Duration> puts_;  // by sink connector: its last one began
-  std::set<std::pair<std::string, std::string>> without_offset_;  // nodes and partitions
-  Fields last_brokers_;                                           // by node
-  std::map<std::pair<std::string, std::string>, std::int64_t>
+  std::set<std::pair<std::string, kafka::TopicPartition>> without_offset_;  // nodes and partitions
+  Fields last_brokers_;                                                     // by node
+  std::map<std::pair<std::string, kafka::TopicPartition>, std::int64_t>
       uncommitted_;  // by node and partition
 };
 

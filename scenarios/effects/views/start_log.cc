@@ -54,11 +54,11 @@ void note_start(const sim::TraceEvent& event, Duration at, const ProgramPlan& pl
     program.session_timeout =
         joining->session_timeout_ms > 0 ? joining->session_timeout_ms * 1ms : 45s;
   } else if (const auto* fetch = event.as<traffic::FetchStarted>()) {
-    add_once(program.consumed, std::string(topic_part(fetch->partition)));
-    add_once(program.fetched, std::string(topic_part(fetch->partition)));
+    add_once(program.consumed, fetch->partition.topic);
+    add_once(program.fetched, fetch->partition.topic);
   } else if (const auto* produce = event.as<traffic::ProduceSent>()) {
     program.sends += produce->records;
-    add_once(program.produced, std::string(topic_part(produce->partition)));
+    add_once(program.produced, produce->partition.topic);
   } else if (const auto* unsupported = event.as<ProgramUnsupported>()) {
     if (!plan.tolerates(unsupported->obstacle)) add_once(program.obstacles, unsupported->obstacle);
   } else if (const auto* failed = event.as<ProgramFailed>()) {

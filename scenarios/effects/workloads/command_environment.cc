@@ -68,7 +68,7 @@ Fields server_variables(const std::vector<Door>& doors) {
 ProgramPlan command_plan(const std::vector<ProgramPlan>& programs,
                          const std::map<std::string, std::vector<std::uint16_t>>& ports) {
   ProgramPlan plan;
-  plan.name = topic_part(test_client_node);
+  plan.name = without_number(test_client_node);
   plan.machines = {test_client_node};
   plan.stop_grace = 2s;
   for (const auto& program : programs) {

@@ -228,7 +228,7 @@ Delivery SampleSender::run_command(const Sample& sample, int number, const Field
         traffic->status = call->status;
       const auto* produce = event.as<traffic::ProduceSent>();
       if (produce != nullptr && event.node_name == test_client_node && traffic->topic.empty())
-        traffic->topic = topic_part(produce->partition);
+        traffic->topic = produce->partition.topic;
     });
   }
   *traffic_ = {};

@@ -20,7 +20,7 @@ using testing::Witness;
 constexpr DurabilityProfile safe{.replicas = 3, .min_insync_replicas = 2};
 
 kafka::BatchAppended appended(int broker, std::uint32_t digest) {
-  return {.partition = "t-0",
+  return {.partition = {"t", 0},
           .broker = BrokerId(broker),
           .as_leader = broker == 1,
           .base_offset = Offset(0),
@@ -28,7 +28,7 @@ kafka::BatchAppended appended(int broker, std::uint32_t digest) {
           .digest = digest};
 }
 kafka::BecameLeader becomes_leader(int broker) {
-  return {.partition = "t-0", .leader = BrokerId(broker), .epoch = LeaderEpoch(1)};
+  return {.partition = {"t", 0}, .leader = BrokerId(broker), .epoch = LeaderEpoch(1)};
 }
 
 /// Broker 1 leads, appends a record and answers for it; the producer hears of it.
@@ -37,7 +37,7 @@ class Acknowledged : public Witness {
   explicit Acknowledged(std::int16_t acks = -1, DurabilityProfile profile = safe)
       : Witness(acked_records_survive(profile)) {
     state(becomes_leader(1)).state(appended(1, 11));
-    state(kafka::ProduceAcknowledged{.partition = "t-0", .leader = BrokerId(1), .acks = acks});
+    state(kafka::ProduceAcknowledged{.partition = {"t", 0}, .leader = BrokerId(1), .acks = acks});
     state(kafka::client::RecordAcknowledged{
         .partition = {"t", 0}, .offset = Offset(0), .acks = acks});
   }
@@ -58,11 +58,11 @@ TEST(AckedRecordsSurvive, HoldsTheHeirToAnAnswerThatLeftAfterTheReplicaHadMoved)
     witness.state(becomes_leader(1)).state(appended(1, 11));
     if (is_copied) witness.state(appended(2, 11));
     witness.state(kafka::HighWatermarkAdvanced{
-        .partition = "t-0", .leader = BrokerId(1), .offset = Offset(1)});
+        .partition = {"t", 0}, .leader = BrokerId(1), .offset = Offset(1)});
     witness.state(becomes_leader(2));
-    witness.state(kafka::ReplicaDeleted{.broker = BrokerId(1), .partition = "t-0"});
+    witness.state(kafka::ReplicaDeleted{.broker = BrokerId(1), .partition = {"t", 0}});
     witness.state(
-        kafka::ProduceAcknowledged{.partition = "t-0", .leader = BrokerId(1), .acks = -1});
+        kafka::ProduceAcknowledged{.partition = {"t", 0}, .leader = BrokerId(1), .acks = -1});
     witness.state(
         kafka::client::RecordAcknowledged{.partition = {"t", 0}, .offset = Offset(0), .acks = -1});
     return witness.state(becomes_leader(2)).broken();
@@ -77,9 +77,9 @@ TEST(AckedRecordsSurvive, KnowsTheRecordsOfALogWhoseBrokerDiedOverACut) {  // K-
     Acknowledged witness;
     witness.state(appended(2, 11));
     witness.state(
-        kafka::LogTruncated{.partition = "t-0", .broker = BrokerId(2), .from = Offset(1)});
+        kafka::LogTruncated{.partition = {"t", 0}, .broker = BrokerId(2), .from = Offset(1)});
     witness.state(
-        kafka::LogLoaded{.broker = BrokerId(2), .partition = "t-0", .log_end = Offset(end)});
+        kafka::LogLoaded{.broker = BrokerId(2), .partition = {"t", 0}, .log_end = Offset(end)});
     return witness.state(becomes_leader(2)).broken();
   };
 
@@ -114,7 +114,7 @@ TEST(AckedRecordsSurvive, BreaksWhereALaterLeaderHasAnotherRecordInItsPlace) {
 }
 
 TEST(AckedRecordsSurvive, BreaksWhereTheLeaderItselfHasLostTheRecordInTheEnd) {
-  const kafka::LogTruncated cut{.partition = "t-0", .broker = BrokerId(1), .to = Offset(0)};
+  const kafka::LogTruncated cut{.partition = {"t", 0}, .broker = BrokerId(1), .to = Offset(0)};
 
   EXPECT_EQ(Acknowledged().state(cut).end().broken(), Clauses{"K-INV-1"});
   EXPECT_EQ(Acknowledged().state(cut).end(false).broken(), Clauses{}) << "it may still come back";
@@ -127,7 +127,7 @@ TEST(AckedRecordsSurvive, WaitsForTheElectionAfterALeadersDeath) {
   Acknowledged witness;
 
   witness.state(sim::NodeCrashed{.node = "broker-1"});
-  witness.state(kafka::LogLoaded{.broker = BrokerId(1), .partition = "t-0"}).end();
+  witness.state(kafka::LogLoaded{.broker = BrokerId(1), .partition = {"t", 0}}).end();
 
   EXPECT_EQ(witness.broken(), Clauses{});
   EXPECT_EQ(witness.state(leads_again).broken(), Clauses{"K-INV-1"});
@@ -136,7 +136,8 @@ TEST(AckedRecordsSurvive, WaitsForTheElectionAfterALeadersDeath) {
 TEST(AckedRecordsSurvive, BreaksWhereALeaderAnswersForWhatItsLogNeverHeld) {
   Witness witness(acked_records_survive(safe));
   witness.state(becomes_leader(1));
-  witness.state(kafka::ProduceAcknowledged{.partition = "t-0", .leader = BrokerId(1), .acks = -1});
+  witness.state(
+      kafka::ProduceAcknowledged{.partition = {"t", 0}, .leader = BrokerId(1), .acks = -1});
   witness.state(
       kafka::client::RecordAcknowledged{.partition = {"t", 0}, .offset = Offset(0), .acks = -1});
 
@@ -156,7 +157,8 @@ TEST(AckedRecordsSurvive, BreaksWhereAProducerSaysStoredAndNoBrokerDoes) {
 TEST(AckedRecordsSurvive, PromisesNothingForWhatNobodyHeardOf) {
   Witness witness(acked_records_survive(safe));
   witness.state(becomes_leader(1)).state(appended(1, 11));
-  witness.state(kafka::ProduceAcknowledged{.partition = "t-0", .leader = BrokerId(1), .acks = -1});
+  witness.state(
+      kafka::ProduceAcknowledged{.partition = {"t", 0}, .leader = BrokerId(1), .acks = -1});
 
   witness.state(becomes_leader(2)).end();
 
@@ -166,7 +168,7 @@ TEST(AckedRecordsSurvive, PromisesNothingForWhatNobodyHeardOf) {
 TEST(AckedRecordsSurvive, LetsGoOfWhatRetentionAndDeletionRemove) {
   EXPECT_EQ(Acknowledged()
                 .state(kafka::LogStartMoved{
-                    .partition = "t-0", .broker = BrokerId(2), .log_start = Offset(1)})
+                    .partition = {"t", 0}, .broker = BrokerId(2), .log_start = Offset(1)})
                 .state(becomes_leader(2))
                 .end()
                 .broken(),
@@ -184,8 +186,9 @@ TEST(AckedRecordsSurvive, LetsALeaderAnswerForWhatItHasCutOff) {  // K-REP-26
   Witness witness(acked_records_survive(safe));
   witness.state(becomes_leader(1)).state(appended(1, 11));
   witness.state(kafka::LogTruncated{
-      .partition = "t-0", .broker = BrokerId(1), .to = Offset(0), .from = Offset(1)});
-  witness.state(kafka::ProduceAcknowledged{.partition = "t-0", .leader = BrokerId(1), .acks = 1});
+      .partition = {"t", 0}, .broker = BrokerId(1), .to = Offset(0), .from = Offset(1)});
+  witness.state(
+      kafka::ProduceAcknowledged{.partition = {"t", 0}, .leader = BrokerId(1), .acks = 1});
   witness.state(
       kafka::client::RecordAcknowledged{.partition = {"t", 0}, .offset = Offset(0), .acks = 1});
 
@@ -199,7 +202,7 @@ TEST(AckedRecordsSurvive, LetsGoOfATopicThatIsBeingDeleted) {
   const auto broken_after_asking = [](const std::string& topic) {
     return Acknowledged()
         .state(kafka::DeletionOrdered{topic})
-        .state(kafka::ReplicaDeleted{.broker = BrokerId(1), .partition = "t-0"})
+        .state(kafka::ReplicaDeleted{.broker = BrokerId(1), .partition = {"t", 0}})
         .end()
         .broken();
   };
@@ -212,7 +215,7 @@ TEST(AckedRecordsSurvive, LetsGoOfWhatCompactionRemoves) {  // K-INV-1, K-RET-4
   const auto broken_after_removing = [](std::int64_t offset) {
     return Acknowledged()
         .state(kafka::LogCleaned{.broker = BrokerId(1),
-                                 .partition = "t-0",
+                                 .partition = {"t", 0},
                                  .end = Offset(9),
                                  .high_watermark = Offset(9),
                                  .removed = {{Offset(offset), Offset(offset)}}})
@@ -231,14 +234,15 @@ TEST(AckedRecordsSurvive, FollowsTheCommittedCopyOfARetriedBatch) {  // K-INV-1,
     retry.epoch = LeaderEpoch(1);
     Witness witness(acked_records_survive(safe));
     witness.state(appended(2, 11)).state(becomes_leader(1)).state(retry);
-    witness.state(kafka::ProduceAcknowledged{.partition = "t-0", .leader = BrokerId(1), .acks = 1});
+    witness.state(
+        kafka::ProduceAcknowledged{.partition = {"t", 0}, .leader = BrokerId(1), .acks = 1});
     witness.state(
         kafka::client::RecordAcknowledged{.partition = {"t", 0}, .offset = Offset(0), .acks = 1});
     witness.state(becomes_leader(2));
     witness.state(kafka::HighWatermarkAdvanced{
-        .partition = "t-0", .leader = BrokerId(2), .offset = Offset(1)});
+        .partition = {"t", 0}, .leader = BrokerId(2), .offset = Offset(1)});
     witness.state(kafka::LogCleaned{.broker = BrokerId(2),
-                                    .partition = "t-0",
+                                    .partition = {"t", 0},
                                     .end = Offset(9),
                                     .high_watermark = Offset(9),
                                     .removed = {{Offset(offset), Offset(offset)}}});
@@ -262,11 +266,11 @@ TEST(AckedRecordsSurvive, LetsGoOfWhatWasCompactedWhateverAnOldLeaderWrites) {  
     Witness witness(acked_records_survive(safe));
     witness.state(becomes_leader(2)).state(current);
     witness.state(
-        kafka::ProduceAcknowledged{.partition = "t-0", .leader = BrokerId(2), .acks = -1});
+        kafka::ProduceAcknowledged{.partition = {"t", 0}, .leader = BrokerId(2), .acks = -1});
     witness.state(
         kafka::client::RecordAcknowledged{.partition = {"t", 0}, .offset = Offset(0), .acks = -1});
     witness.state(kafka::LogCleaned{.broker = BrokerId(2),
-                                    .partition = "t-0",
+                                    .partition = {"t", 0},
                                     .end = Offset(9),
                                     .high_watermark = Offset(9),
                                     .removed = {{Offset(0), Offset(0)}}});
@@ -280,7 +284,7 @@ TEST(AckedRecordsSurvive, LetsGoOfWhatWasCompactedWhateverAnOldLeaderWrites) {  
 
 TEST(AckedRecordsSurvive, NamesTheClauseThatExcusesALoss) {
   const kafka::LeaderElected unclean{
-      .partition = "t-0", .leader = BrokerId(2), .isr = {BrokerId(2)}, .unclean = true};
+      .partition = {"t", 0}, .leader = BrokerId(2), .isr = {BrokerId(2)}, .unclean = true};
   Acknowledged with_unclean_election;
   Acknowledged with_one_ack(1);
 
@@ -296,7 +300,7 @@ TEST(AckedRecordsSurvive, NamesTheClauseThatExcusesALoss) {
 // Neither weak settings nor acks=1 take records away by themselves.
 TEST(AckedRecordsSurvive, ExcusesNothingForTheSettingsAlone) {
   const kafka::HighWatermarkAdvanced committed{
-      .partition = "t-0", .leader = BrokerId(1), .offset = Offset(1), .log_end = Offset(1)};
+      .partition = {"t", 0}, .leader = BrokerId(1), .offset = Offset(1), .log_end = Offset(1)};
 
   EXPECT_EQ(
       Acknowledged(-1, {.replicas = 3, .min_insync_replicas = 1}).state(becomes_leader(2)).broken(),
@@ -317,7 +321,7 @@ class TwoLeaders : public Witness {
     its_own.epoch = LeaderEpoch(2);
     state(becomes_leader(1)).state(later).state(its_own);
     state(kafka::HighWatermarkAdvanced{
-        .partition = "t-0", .leader = BrokerId(2), .offset = Offset(1), .log_end = Offset(1)});
+        .partition = {"t", 0}, .leader = BrokerId(2), .offset = Offset(1), .log_end = Offset(1)});
     if (both_answer) answer(2, -1);
     state(appended(1, 11));
     answer(1, 1);
@@ -325,7 +329,8 @@ class TwoLeaders : public Witness {
 
  private:
   void answer(int broker, std::int16_t acks) {
-    state(kafka::ProduceAcknowledged{.partition = "t-0", .leader = BrokerId(broker), .acks = acks});
+    state(kafka::ProduceAcknowledged{
+        .partition = {"t", 0}, .leader = BrokerId(broker), .acks = acks});
     state(kafka::client::RecordAcknowledged{
         .partition = {"t", 0}, .offset = Offset(0), .acks = acks});
   }
@@ -348,13 +353,14 @@ TEST(AckedRecordsSurvive, KeepsWhatALaterLeaderHasPromised) {
 
 TEST(AckedRecordsSurvive, JudgesWhatCameInThePlaceOfLostRecords) {
   const kafka::LeaderElected unclean{
-      .partition = "t-0", .leader = BrokerId(2), .isr = {BrokerId(2)}, .unclean = true};
+      .partition = {"t", 0}, .leader = BrokerId(2), .isr = {BrokerId(2)}, .unclean = true};
   Acknowledged witness;
   witness.state(unclean).state(becomes_leader(2));
   auto later = appended(2, 12);
   later.epoch = LeaderEpoch(1);
   witness.state(later);
-  witness.state(kafka::ProduceAcknowledged{.partition = "t-0", .leader = BrokerId(2), .acks = -1});
+  witness.state(
+      kafka::ProduceAcknowledged{.partition = {"t", 0}, .leader = BrokerId(2), .acks = -1});
   witness.state(
       kafka::client::RecordAcknowledged{.partition = {"t", 0}, .offset = Offset(0), .acks = -1});
 
@@ -366,9 +372,9 @@ TEST(AckedRecordsSurvive, JudgesWhatCameInThePlaceOfLostRecords) {
 // The rule for F3: a machine that lost committed records with its power and led before it had them.
 TEST(AckedRecordsSurvive, ExcusesALossByPowerOnlyWhereTheLoserLeads) {
   const kafka::HighWatermarkAdvanced committed{
-      .partition = "t-0", .leader = BrokerId(1), .offset = Offset(1), .log_end = Offset(1)};
+      .partition = {"t", 0}, .leader = BrokerId(1), .offset = Offset(1), .log_end = Offset(1)};
   const sim::NodeLostPower powerless{.node = "broker-2"};
-  const kafka::LogLoaded lost{.broker = BrokerId(2), .partition = "t-0", .recovered = true};
+  const kafka::LogLoaded lost{.broker = BrokerId(2), .partition = {"t", 0}, .recovered = true};
   Acknowledged loser_leads;
   Acknowledged another_leads;
 

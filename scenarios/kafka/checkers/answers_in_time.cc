@@ -93,7 +93,7 @@ class AnswersComeInTime : public Checker {
     Instant at{};
     sim::NodeId node{};
     std::string node_name;
-    std::string partition;
+    kafka::TopicPartition partition;
     kafka::Offset offset;
     Instant ready{};     // when the last of them could be answered
     Instant appended{};  // in peace: when the last of them came
@@ -191,7 +191,7 @@ class AnswersComeInTime : public Checker {
   void deliver(const client::RecordDelivered& fact, const sim::TraceEvent& event,
                Findings& findings) {
     auto& busy = busy_until_[event.node];
-    const auto partition = partitions_.find(to_string(fact.partition));
+    const auto partition = partitions_.find(fact.partition);
     if (partition == partitions_.end()) return;
     const auto since =
         std::max({busy, partition->second.settled_at, passed_at(partition->second, fact.offset)});
@@ -268,7 +268,7 @@ class AnswersComeInTime : public Checker {
   }
 
   AnswerTimes times_;
-  std::map<std::string, Partition> partitions_;
+  std::map<kafka::TopicPartition, Partition> partitions_;
   std::map<std::string, Group> groups_;
   std::map<std::string, Instant> awake_since_;  // by node: paused or held before
   std::map<sim::NodeId, Instant> busy_until_;   // of consumers

@@ -18,7 +18,7 @@ constexpr AnswerTimes strict{
     .to_producers = 5ms, .in_peace = 20ms, .rebalances = 20ms, .settling = 0ms};
 
 kafka::HighWatermarkAdvanced commits(int offset) {
-  return {.partition = "orders-0",
+  return {.partition = {"orders", 0},
           .leader = BrokerId(1),
           .epoch = kafka::LeaderEpoch(0),
           .offset = Offset(offset),
@@ -26,7 +26,7 @@ kafka::HighWatermarkAdvanced commits(int offset) {
 }
 
 kafka::BatchAppended appends(int offset) {
-  return {.partition = "orders-0",
+  return {.partition = {"orders", 0},
           .broker = BrokerId(1),
           .as_leader = true,
           .epoch = {},
@@ -37,7 +37,7 @@ kafka::BatchAppended appends(int offset) {
 }
 
 kafka::ProduceAcknowledged answers(int offset) {
-  return {.partition = "orders-0",
+  return {.partition = {"orders", 0},
           .leader = BrokerId(1),
           .epoch = {},
           .base_offset = Offset(offset),
@@ -46,7 +46,7 @@ kafka::ProduceAcknowledged answers(int offset) {
 }
 
 kafka::BecameLeader leads(int broker) {
-  return {.partition = "orders-0",
+  return {.partition = {"orders", 0},
           .leader = BrokerId(broker),
           .epoch = {},
           .isr = {BrokerId(1), BrokerId(2)},
@@ -95,7 +95,7 @@ TEST(AnswersInTime, NobodyIsToldThatWhatIsCommittedTookTooLong) {
   Witness witness = begin();
   witness.state(weather).state(appends(0)).state(commits(1));
   wait(witness, 8)
-      .state(kafka::ProduceRefused{.partition = "orders-0",
+      .state(kafka::ProduceRefused{.partition = {"orders", 0},
                                    .broker = BrokerId(1),
                                    .error = "REQUEST_TIMED_OUT",
                                    .appended = true,
@@ -109,7 +109,7 @@ TEST(AnswersInTime, ARequestWaitsForThePartitionThatIsRefusedLast) {
   Witness witness = begin();
   witness.state(weather).state(appends(0)).state(commits(1));
   wait(witness, 8)
-      .state(kafka::ProduceRefused{.partition = "orders-1",
+      .state(kafka::ProduceRefused{.partition = {"orders", 1},
                                    .broker = BrokerId(1),
                                    .error = "NOT_LEADER_OR_FOLLOWER",
                                    .appended = false,
@@ -125,7 +125,7 @@ TEST(AnswersInTime, ADeposedLeaderCannotKnowWhatItsHeirCommits) {
   auto heir = commits(1);
   heir.leader = BrokerId(2);
   wait(witness.state(heir), 8)
-      .state(kafka::ProduceRefused{.partition = "orders-0",
+      .state(kafka::ProduceRefused{.partition = {"orders", 0},
                                    .broker = BrokerId(1),
                                    .error = "REQUEST_TIMED_OUT",
                                    .appended = true,
@@ -157,7 +157,7 @@ TEST(AnswersInTime, InPeaceReplicationIsQuickToo) {
 TEST(AnswersInTime, InPeaceNoRequestRunsOutOfTime) {
   Witness witness = begin();
   wait(witness.state(appends(0)), 30)
-      .state(kafka::ProduceRefused{.partition = "orders-0",
+      .state(kafka::ProduceRefused{.partition = {"orders", 0},
                                    .broker = BrokerId(1),
                                    .error = "REQUEST_TIMED_OUT",
                                    .appended = true,

@@ -42,12 +42,12 @@ Clauses broken_as_leader(const std::function<void(sim::Node&)>& steps,
       auto file = node.disk().open("logs/orders-0/leader-epoch-checkpoint", sim::Open::create);
       return file && file->truncate(0) && file->write(0, view_of(text)) && file->sync();
     };
-    node.record(LogLoaded{one, "orders-0", {}, {}, {}, false, "logs/orders-0"});
-    node.record(BecameFollower{"orders-0", one, two, {}, {}});
+    node.record(LogLoaded{one, {"orders", 0}, {}, {}, {}, false, "logs/orders-0"});
+    node.record(BecameFollower{{"orders", 0}, one, two, {}, {}});
     ASSERT_TRUE(write_epochs("0\n1\n0 0\n"));
-    node.record(BatchAppended{"orders-0", one, false, {}, {}, Offset(4), 0, {}, {}});
+    node.record(BatchAppended{{"orders", 0}, one, false, {}, {}, Offset(4), 0, {}, {}});
     ASSERT_TRUE(write_epochs(epoch_file));
-    node.record(BecameLeader{"orders-0", one, LeaderEpoch(1), {one, two}, Offset(5), {}});
+    node.record(BecameLeader{{"orders", 0}, one, LeaderEpoch(1), {one, two}, Offset(5), {}});
     steps(node);
     is_done = true;
   });
@@ -75,7 +75,7 @@ TEST(ReplicaSteps, ACompactedSegmentIsSyncedBeforeItsRename) {
       auto file = node.disk().open(path + ".cleaned", sim::Open::create);
       ASSERT_TRUE(file && file->write(0, view_of("batch")) && (!syncs || file->sync()));
       ASSERT_TRUE(node.disk().rename(path + ".cleaned", path).ok());
-      node.record(LogCleaned{one, "orders-0", {}, Offset(5), Offset(5), 9, 5});
+      node.record(LogCleaned{one, {"orders", 0}, {}, Offset(5), Offset(5), 9, 5});
     });
   };
 
@@ -87,7 +87,7 @@ TEST(ReplicaSteps, TheHighWatermarkWaitsForFetches) {
   const auto commit_after = [](const FetchRequest& fetch) {
     return broken_as_leader([&](sim::Node& node) {
       show_step(node, ReplicaFetchTaken{{}, fetch});
-      node.record(HighWatermarkAdvanced{"orders-0", one, LeaderEpoch(1), Offset(5), Offset(5)});
+      node.record(HighWatermarkAdvanced{{"orders", 0}, one, LeaderEpoch(1), Offset(5), Offset(5)});
     });
   };
 

@@ -24,10 +24,9 @@ class CommitsAreReplicated : public SelectiveChecker {
     event
         .subscribe_to<kafka::BatchAppended, kafka::HighWatermarkAdvanced, kafka::OffsetCommitted>();
     if (const auto* appended = event.as<kafka::BatchAppended>()) {
-      if (appended->as_leader && appended->partition.starts_with(kafka::offsets_topic))
-        read(*appended);
+      if (appended->as_leader && appended->partition.topic == kafka::offsets_topic) read(*appended);
     } else if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
-      if (!advanced->partition.starts_with(kafka::offsets_topic)) return;
+      if (advanced->partition.topic != kafka::offsets_topic) return;
       auto& highest = watermarks_[advanced->partition];
       highest = std::max(highest, advanced->offset);
     } else if (const auto* committed = event.as<kafka::OffsetCommitted>()) {
@@ -44,7 +43,7 @@ class CommitsAreReplicated : public SelectiveChecker {
   static constexpr std::size_t most_remembered = 64;  // commits of one group and partition
 
   struct Position {
-    std::string log;  // "__consumer_offsets-7"
+    kafka::TopicPartition log;  // of __consumer_offsets
     kafka::Offset offset;
   };
   struct Commits {
@@ -59,8 +58,7 @@ class CommitsAreReplicated : public SelectiveChecker {
       const auto entry = kafka::read_group_record(record);
       const auto* commit = entry ? std::get_if<kafka::OffsetEntry>(&*entry) : nullptr;
       if (commit == nullptr || !commit->value) continue;
-      auto& [records, forgotten_below] =
-          written_[{commit->key.group, to_string(commit->key.partition)}];
+      auto& [records, forgotten_below] = written_[{commit->key.group, commit->key.partition}];
       // After a truncation the same commit may be written again, further down.
       const Position position{fact.partition, fact.base_offset + delta};
       auto& first = records.try_emplace(commit->value->offset, position).first->second;
@@ -86,8 +84,9 @@ class CommitsAreReplicated : public SelectiveChecker {
                    : Phrase("above the high watermark of {}", record->second.log)));
   }
 
-  std::map<std::pair<std::string, std::string>, Commits> written_;  // by group and partition
-  std::map<std::string, kafka::Offset> watermarks_;
+  std::map<std::pair<std::string, kafka::TopicPartition>, Commits>
+      written_;  // by group and partition
+  std::map<kafka::TopicPartition, kafka::Offset> watermarks_;
   std::int64_t commits_ = 0;
 };
 

@@ -35,7 +35,8 @@ class CommittedOffsetsExist : public SelectiveChecker {
   }
 
  private:
-  CachedMap<std::string, kafka::Offset> ends_;  // the furthest that any replica's log reached
+  CachedMap<kafka::TopicPartition, kafka::Offset>
+      ends_;  // the furthest that any replica's log reached
   std::int64_t commits_ = 0;
 };
 

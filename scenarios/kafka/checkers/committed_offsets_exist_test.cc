@@ -13,9 +13,10 @@ using testing::Witness;
 
 Clauses broken_by_a_commit_of(std::int64_t offset) {
   Witness witness(committed_offsets_exist());
+  witness.state(kafka::BatchAppended{
+      .partition = {"t", 0}, .base_offset = Offset(0), .last_offset = Offset(4)});
   witness.state(
-      kafka::BatchAppended{.partition = "t-0", .base_offset = Offset(0), .last_offset = Offset(4)});
-  witness.state(kafka::OffsetCommitted{.group = "g", .partition = "t-0", .offset = Offset(offset)});
+      kafka::OffsetCommitted{.group = "g", .partition = {"t", 0}, .offset = Offset(offset)});
   return witness.end().broken();
 }
 
@@ -28,9 +29,9 @@ TEST(CommittedOffsetsExist, PassesUpToTheEndOfTheLogAndNoFurther) {
 TEST(CommittedOffsetsExist, TakesAPartitionWithoutRecordsForEmpty) {
   Witness witness(committed_offsets_exist());
 
-  witness.state(kafka::OffsetCommitted{.group = "g", .partition = "t-1", .offset = Offset(0)});
+  witness.state(kafka::OffsetCommitted{.group = "g", .partition = {"t", 1}, .offset = Offset(0)});
   EXPECT_EQ(witness.broken(), Clauses{});
-  witness.state(kafka::OffsetCommitted{.group = "g", .partition = "t-1", .offset = Offset(1)});
+  witness.state(kafka::OffsetCommitted{.group = "g", .partition = {"t", 1}, .offset = Offset(1)});
   EXPECT_EQ(witness.broken(), Clauses{"K-INV-63"});
 }
 

@@ -15,6 +15,7 @@
 #include "models/protocol/internal_topics.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "scenarios/kafka/views/topic_identity.h"
+#include "sim/base/contains.h"
 #include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
 #include "sim/trace/shared_view.h"
@@ -65,30 +66,28 @@ class ConsumerGroupsReconcile : public Checker {
  private:
   using Update = kafka::ConsumerGroupUpdated;
   using Share = kafka::ConsumerShare;
-  using Names = std::vector<std::string>;
+  using Partitions = std::vector<kafka::TopicPartition>;
 
   /// What one coordinator has in memory. A deposed one may go on for a while.
   struct Copy {
     Update state;
-    std::map<std::pair<std::string, std::string>, std::int32_t>
+    std::map<std::pair<std::string, kafka::TopicPartition>, std::int32_t>
         assigned_in;  // by member and partition
   };
   struct Group {
     std::map<kafka::BrokerId, Copy> copies;
     kafka::BrokerId coordinator;  // the latest
     kafka::LeaderEpoch loaded_in{-1};
-    std::string partition;
+    kafka::TopicPartition partition;
     std::string served_by;  // its node, while it has the group loaded
     Instant changed_at{};
     std::int32_t shown_epoch = 0;  // the highest that a consumer has acted on
-    std::map<std::string, std::set<std::string>> reading;  // by member, as its consumer sees it
+    std::map<std::string, std::set<kafka::TopicPartition>>
+        reading;  // by member, as its consumer sees it
   };
 
-  static bool has(const Names& names, const std::string& name) {
-    return std::ranges::find(names, name) != names.end();
-  }
-  static Names held_by(const Share& share) {
-    Names held = share.assigned;
+  static Partitions held_by(const Share& share) {
+    Partitions held = share.assigned;
     held.insert(held.end(), share.revoking.begin(), share.revoking.end());
     return held;
   }
@@ -138,7 +137,7 @@ class ConsumerGroupsReconcile : public Checker {
   }
 
   /// An empty partition means all.
-  void stop_serving(const std::string& node, const std::string& partition) {
+  void stop_serving(const std::string& node, const kafka::TopicPartition& partition) {
     for (auto& [name, group] : groups_) {
       if (group.served_by == node && (partition.empty() || partition == group.partition))
         group.served_by.clear();
@@ -199,7 +198,7 @@ class ConsumerGroupsReconcile : public Checker {
         now.assignment_epoch > now.epoch)
       return Phrase("assignment epoch {} follows epoch {} with assignment epoch {}",
                     now.assignment_epoch, before.epoch, before.assignment_epoch);
-    std::map<std::string, std::string> owners;
+    std::map<kafka::TopicPartition, std::string> owners;
     for (const auto& share : now.members) {
       const auto* old = share_in(before, share.member);
       if (share.epoch > now.assignment_epoch ||
@@ -216,10 +215,10 @@ class ConsumerGroupsReconcile : public Checker {
   }
 
   static Phrase target_problem(const Update& now) {
-    std::set<std::string> left(now.assignable.begin(), now.assignable.end());
+    std::set<kafka::TopicPartition> left(now.assignable.begin(), now.assignable.end());
     for (const auto& share : now.members) {
       for (const auto& partition : share.target) {
-        if (left.erase(partition) == 0 || !has(share.topics, topic_of(partition)))
+        if (left.erase(partition) == 0 || !contains(share.topics, partition.topic))
           return Phrase(
               "the target of {} has {}, which is unknown, not subscribed or in another target",
               share.member, partition);
@@ -240,13 +239,13 @@ class ConsumerGroupsReconcile : public Checker {
       return {};
     if (now.assignor == "range") return range_problem(now);
     if (!is_balanced(now)) return Phrase("the targets differ by more than one partition");
-    if (std::ranges::any_of(deleted_,
-                            [&](const auto& topic) { return has(now.members[0].topics, topic); }))
+    if (std::ranges::any_of(
+            deleted_, [&](const auto& topic) { return contains(now.members[0].topics, topic); }))
       return {};
     Update unchanged = now;
     for (auto& share : unchanged.members) {
       const auto* old = share_in(before, share.member);
-      share.target = old == nullptr ? Names{} : old->target;
+      share.target = old == nullptr ? Partitions{} : old->target;
     }
     const bool was_fine = target_problem(unchanged).empty() && is_balanced(unchanged);
     return was_fine && unchanged.members != now.members
@@ -256,14 +255,14 @@ class ConsumerGroupsReconcile : public Checker {
 
   static Phrase range_problem(const Update& now) {
     std::map<std::string, int> sizes;
-    for (const auto& partition : now.assignable) ++sizes[topic_of(partition)];
-    std::map<std::pair<int, std::string>, std::string>
+    for (const auto& partition : now.assignable) ++sizes[partition.topic];
+    std::map<std::pair<int, std::int32_t>, std::string>
         owners;  // by topic size and partition number
     for (const auto& share : now.members) {
       for (const auto& partition : share.target) {
-        const auto topic = topic_of(partition);
-        if (owners.try_emplace({sizes[topic], partition.substr(topic.size())}, share.member)
-                .first->second != share.member)
+        const auto topic = partition.topic;
+        if (owners.try_emplace({sizes[topic], partition.partition}, share.member).first->second !=
+            share.member)
           return Phrase("the range assignor divides {} differently from another topic of its size",
                         topic);
       }
@@ -277,7 +276,7 @@ class ConsumerGroupsReconcile : public Checker {
       return;
     const Copy& copy = groups_[fact.group].copies.at(fact.coordinator);
     const auto* share = share_in(copy.state, fact.member);
-    const auto was_assigned = [&](const std::string& partition) {
+    const auto was_assigned = [&](const kafka::TopicPartition& partition) {
       const auto since = copy.assigned_in.find({fact.member, partition});
       return since != copy.assigned_in.end() && since->second <= fact.epoch;
     };
@@ -315,8 +314,7 @@ class ConsumerGroupsReconcile : public Checker {
     Group& group = groups_[fact.group];
     group.shown_epoch = std::max(group.shown_epoch, fact.generation.value());
     for (const auto& partition : fact.partitions) {
-      if (has(held_by(*share), to_string(partition)))
-        group.reading[fact.member].insert(to_string(partition));
+      if (contains(held_by(*share), partition)) group.reading[fact.member].insert(partition);
     }
   }
 
@@ -324,9 +322,8 @@ class ConsumerGroupsReconcile : public Checker {
     const auto* share = current(fact.group, fact.member);
     if (share == nullptr) return;
     for (const auto& partition : fact.partitions) {
-      if (groups_[fact.group].reading[fact.member].erase(to_string(partition)) == 0 || fact.is_lost)
-        continue;
-      if (has(share->assigned, to_string(partition)) && !out_of_order_.contains(fact.member))
+      if (groups_[fact.group].reading[fact.member].erase(partition) == 0 || fact.is_lost) continue;
+      if (contains(share->assigned, partition) && !out_of_order_.contains(fact.member))
         findings.violation(
             "K-INV-95", Phrase("group {}: {} revokes {}, which is still assigned to it", fact.group,
                                fact.client, partition));
@@ -343,7 +340,7 @@ class ConsumerGroupsReconcile : public Checker {
       for (const auto& partition : share.assigned) {
         for (const auto& [reader, partitions] : group.reading) {
           if (reader != share.member && partitions.contains(partition) &&
-              !deleted_.contains(topic_of(partition)))
+              !deleted_.contains(partition.topic))
             return Phrase("{} is assigned to {} before {} has revoked it", partition, share.member,
                           reader);
         }
@@ -382,7 +379,7 @@ class ConsumerGroupsReconcile : public Checker {
 
   Phrase work_left(const Update& state) const {
     std::set<std::string> topics;
-    std::set<std::string> assigned;
+    std::set<kafka::TopicPartition> assigned;
     Phrase work;
     for (const auto& share : state.members) {
       if (share.is_classic || !share.revoking.empty()) return {};  // it has its rebalance timeout
@@ -392,7 +389,7 @@ class ConsumerGroupsReconcile : public Checker {
       assigned.insert(share.assigned.begin(), share.assigned.end());
     }
     for (const auto& partition : partitions_) {
-      const auto topic = topic_of(partition);
+      const auto topic = partition.topic;
       if (topics.contains(topic) && !deleted_.contains(topic) && !assigned.contains(partition))
         return Phrase("{} is assigned to no member", partition);
     }
@@ -405,7 +402,7 @@ class ConsumerGroupsReconcile : public Checker {
   // Members that gave up on a heartbeat. It may still arrive, and report what they owned earlier.
   std::set<std::string> out_of_order_;
   std::set<std::string> fenced_by_fault_;  // clients whose next error is from `fail-requests`
-  std::set<std::string> partitions_;
+  std::set<kafka::TopicPartition> partitions_;
   std::set<std::string> deleted_;  // these names may mean more than one topic
   bool is_undisturbed_ = true;
   Instant cluster_changed_at_{};

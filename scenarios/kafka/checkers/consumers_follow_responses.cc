@@ -225,12 +225,12 @@ class ConsumersFollowResponses : public StepChecker {
                                               : consumer.owned.contains(fact.partition);
     step.require(!is_reset || !has_start || partition.may_reset || consumer.seeks_by_policy,
                  "K-INV-69", "it resets a position that is neither missing nor out of range",
-                 to_string(fact.partition));
+                 fact.partition);
     step.require(
         fact.why != "committed" || (partition.offered == fact.offset && !partition.position),
         "K-CON-6",
         "it starts at another offset than OffsetFetch has returned, or drops its position for it",
-        to_string(fact.partition));
+        fact.partition);
     partition = {.position = fact.offset};
   }
 
@@ -239,10 +239,9 @@ class ConsumersFollowResponses : public StepChecker {
     auto& partition = consumer.partitions[fact.partition];
     if (!partition.has_delivered && !consumer.is_manual && !consumer.owned.contains(fact.partition))
       step.fail("K-CON-11", "poll() returns a record of a partition that it does not own",
-                to_string(fact.partition));
+                fact.partition);
     if (fact.offset < partition.position && !consumer.seeks_by_policy)
-      step.fail("K-CON-12", "poll() returns a record below its position",
-                to_string(fact.partition));
+      step.fail("K-CON-12", "poll() returns a record below its position", fact.partition);
     partition.position = fact.offset + 1;
     partition.has_delivered = true;
   }

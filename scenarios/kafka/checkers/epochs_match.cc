@@ -23,7 +23,7 @@ class EpochsMatch : public SelectiveChecker {
     event.subscribe_to<kafka::BatchAppended, kafka::LogStartMoved>();
     history_.on_fact(event);
     if (const auto* appended = event.as<kafka::BatchAppended>()) {
-      if (doomed_.ever_had(topic_part(appended->partition))) return;
+      if (doomed_.ever_had(appended->partition.topic)) return;
       if (appended->as_leader) return note(*appended, event.id);
       judge(*appended, findings);
     } else if (const auto* moved = event.as<kafka::LogStartMoved>()) {
@@ -99,7 +99,7 @@ class EpochsMatch : public SelectiveChecker {
            Harm::divergence,
            Phrase("{}: replicas diverge although they have the same epoch at the same offset",
                   copy.partition),
-           {report::topic_scope(topic_of(copy.partition))},
+           {report::topic_scope(copy.partition.topic)},
            1,
            {written.fact}},
           excuse->grant());
@@ -113,7 +113,8 @@ class EpochsMatch : public SelectiveChecker {
 
   sim::SharedView<CleanHistory> history_;
   DoomedTopics doomed_;
-  CachedMap<std::string, CachedMap<std::pair<kafka::Offset, kafka::LeaderEpoch>, Written>> written_;
+  CachedMap<kafka::TopicPartition, CachedMap<std::pair<kafka::Offset, kafka::LeaderEpoch>, Written>>
+      written_;
   std::int64_t copies_ = 0;
 };
 

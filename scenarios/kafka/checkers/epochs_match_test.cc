@@ -14,7 +14,7 @@ using testing::Witness;
 
 /// Broker 1 leads, the others copy.
 kafka::BatchAppended batch_of_epoch(int broker, int offset, int epoch, std::uint32_t digest = 7) {
-  return {.partition = "t-0",
+  return {.partition = {"t", 0},
           .broker = kafka::BrokerId(broker),
           .as_leader = broker == 1,
           .epoch = kafka::LeaderEpoch(epoch),
@@ -38,7 +38,7 @@ TEST(EpochsMatch, KnowsWhichEpochsBatchCompactionWroteAnew) {
     Witness witness(epochs_match());
     witness.state(batch_of_epoch(1, 0, 0));
     witness.state(kafka::LogCleaned{
-        .broker = kafka::BrokerId(1), .partition = "t-0", .rewritten = {{kafka::Offset(0), 8}}});
+        .broker = kafka::BrokerId(1), .partition = {"t", 0}, .rewritten = {{kafka::Offset(0), 8}}});
     witness.state(batch_of_epoch(1, 0, 1));
     return witness.state(batch_of_epoch(2, 0, epoch_of_copy, 8)).broken();
   };
@@ -65,7 +65,7 @@ TEST(EpochsMatch, LeavesAloneWhatLiesBelowTheLeadersStart) {
   witness.state(batch_of_epoch(2, 0, 0));
   witness.state(batch_of_epoch(1, 0, 1)).state(batch_of_epoch(1, 1, 1));
   witness.state(kafka::LogStartMoved{
-      .partition = "t-0", .broker = kafka::BrokerId(1), .log_start = kafka::Offset(1)});
+      .partition = {"t", 0}, .broker = kafka::BrokerId(1), .log_start = kafka::Offset(1)});
 
   EXPECT_EQ(witness.state(batch_of_epoch(2, 1, 1)).broken(), Clauses{});
 }
@@ -74,9 +74,9 @@ TEST(EpochsMatch, ExcusesATailThatItsLeaderLostWithItsPower) {  // K-REP-37
   Witness witness(epochs_match());
   witness.state(batch_of_epoch(1, 0, 0)).state(batch_of_epoch(2, 0, 0));
   witness.state(sim::NodeLostPower{.node = "broker-1"})
-      .state(kafka::LogLoaded{.broker = kafka::BrokerId(1), .partition = "t-0"})
+      .state(kafka::LogLoaded{.broker = kafka::BrokerId(1), .partition = {"t", 0}})
       .state(kafka::BecameLeader{
-          .partition = "t-0", .leader = kafka::BrokerId(1), .epoch = kafka::LeaderEpoch(1)});
+          .partition = {"t", 0}, .leader = kafka::BrokerId(1), .epoch = kafka::LeaderEpoch(1)});
 
   witness.state(batch_of_epoch(1, 0, 1)).state(batch_of_epoch(1, 1, 1));
   witness.state(batch_of_epoch(2, 1, 1));

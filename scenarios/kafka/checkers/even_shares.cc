@@ -24,7 +24,7 @@ class SharesAreEven : public SelectiveChecker {
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     event.subscribe_to<kafka::LeaderElected, kafka::GroupAssigned, kafka::TopicDeleted>();
     if (const auto* elected = event.as<kafka::LeaderElected>()) {
-      partitions_[topic_of(elected->partition)].insert(elected->partition);
+      partitions_[elected->partition.topic].insert(elected->partition);
     } else if (const auto ended = TopicIncarnation::ended_at(event)) {
       partitions_.erase(ended->name());
     } else if (const auto* assigned = event.as<kafka::GroupAssigned>()) {
@@ -54,9 +54,9 @@ class SharesAreEven : public SelectiveChecker {
   }
 
   bool is_whole(const EvenGroup& group, const kafka::GroupAssigned& fact) {
-    std::set<std::string> all;
+    std::set<kafka::TopicPartition> all;
     for (const auto& topic : group.topics) all.merge(std::set(partitions_[topic]));
-    std::set<std::string> given;
+    std::set<kafka::TopicPartition> given;
     for (const auto& share : fact.shares)
       given.insert(share.partitions.begin(), share.partitions.end());
     return given == all;
@@ -66,9 +66,10 @@ class SharesAreEven : public SelectiveChecker {
   static void compare(const kafka::GroupAssigned& fact, const std::string& topic,
                       Findings& findings) {
     const auto size_of = [&topic](const kafka::AssignedShare& share) {
-      return std::ranges::count_if(share.partitions, [&topic](const std::string& partition) {
-        return topic.empty() || is_partition_of(partition, topic);
-      });
+      return std::ranges::count_if(share.partitions,
+                                   [&topic](const kafka::TopicPartition& partition) {
+                                     return topic.empty() || partition.topic == topic;
+                                   });
     };
     const auto [least, most] = std::ranges::minmax_element(fact.shares, {}, size_of);
     if (size_of(*most) - size_of(*least) <= 1) return;
@@ -80,7 +81,7 @@ class SharesAreEven : public SelectiveChecker {
   }
 
   std::vector<EvenGroup> groups_;
-  std::map<std::string, std::set<std::string>> partitions_;  // by topic
+  std::map<std::string, std::set<kafka::TopicPartition>> partitions_;  // by topic
   std::int64_t judged_ = 0;
 };
 

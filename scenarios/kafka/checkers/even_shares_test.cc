@@ -15,10 +15,11 @@ using testing::Clauses;
 using testing::Witness;
 
 /// Two members of a group over two topics of two partitions.
-Witness shared_by(const std::string& assignor, std::vector<std::string> one,
-                  std::vector<std::string> other) {
+Witness shared_by(const std::string& assignor, std::vector<kafka::TopicPartition> one,
+                  std::vector<kafka::TopicPartition> other) {
   Witness witness(shares_are_even({{"g", assignor, {"a", "b"}}}));
-  for (const auto* partition : {"a-0", "a-1", "b-0", "b-1"})
+  for (const auto& partition :
+       std::vector<kafka::TopicPartition>{{"a", 0}, {"a", 1}, {"b", 0}, {"b", 1}})
     witness.state(kafka::LeaderElected{.partition = partition});
   witness.state(kafka::GroupAssigned{
       .group = "g",
@@ -30,23 +31,25 @@ Witness shared_by(const std::string& assignor, std::vector<std::string> one,
 }
 
 TEST(SharesAreEven, OverAllTopicsWhereTheAssignorIsSticky) {  // K-INV-68
-  EXPECT_EQ(shared_by("sticky", {"a-0", "a-1"}, {"b-0", "b-1"}).broken(), Clauses{});
-  EXPECT_EQ(shared_by("sticky", {"a-0", "a-1", "b-0"}, {"b-1"}).told(),
+  EXPECT_EQ(shared_by("sticky", {{"a", 0}, {"a", 1}}, {{"b", 0}, {"b", 1}}).broken(), Clauses{});
+  EXPECT_EQ(shared_by("sticky", {{"a", 0}, {"a", 1}, {"b", 0}}, {{"b", 1}}).told(),
             "K-INV-68: group g, generation 0: one gets 3 partitions and other gets 1\n");
 }
 
 TEST(SharesAreEven, InEachTopicWhereItIsRange) {
-  EXPECT_EQ(shared_by("range", {"a-0", "b-0"}, {"a-1", "b-1"}).broken(), Clauses{});
-  EXPECT_EQ(shared_by("range", {"a-0", "a-1"}, {"b-0", "b-1"}).broken(), Clauses{"K-INV-68"});
+  EXPECT_EQ(shared_by("range", {{"a", 0}, {"b", 0}}, {{"a", 1}, {"b", 1}}).broken(), Clauses{});
+  EXPECT_EQ(shared_by("range", {{"a", 0}, {"a", 1}}, {{"b", 0}, {"b", 1}}).broken(),
+            Clauses{"K-INV-68"});
 }
 
 TEST(SharesAreEven, OnlyAmongMembersThatReadAlike) {
   const auto broken_by = [](const std::string& assignor, std::vector<std::string> topics) {
     return Witness(shares_are_even({{"g", "range", {"a"}}}))
-        .state(kafka::GroupAssigned{.group = "g",
-                                    .shares = {{"1", "one", {"a-0", "a-1"}}, {"2", "other", {}}},
-                                    .assignor = assignor,
-                                    .topics = std::move(topics)})
+        .state(
+            kafka::GroupAssigned{.group = "g",
+                                 .shares = {{"1", "one", {{"a", 0}, {"a", 1}}}, {"2", "other", {}}},
+                                 .assignor = assignor,
+                                 .topics = std::move(topics)})
         .broken();
   };
 
@@ -56,10 +59,10 @@ TEST(SharesAreEven, OnlyAmongMembersThatReadAlike) {
 }
 
 TEST(SharesAreEven, OnlyOnceACooperativeGroupHasHandedEverythingOut) {
-  const auto halfway = shared_by("cooperative-sticky", {"a-0", "a-1"}, {});
+  const auto halfway = shared_by("cooperative-sticky", {{"a", 0}, {"a", 1}}, {});
   EXPECT_EQ(halfway.broken(), Clauses{});
   EXPECT_EQ(halfway.unknowns().size(), 1U) << "nothing was judged";
-  EXPECT_EQ(shared_by("cooperative-sticky", {"a-0", "a-1", "b-0", "b-1"}, {}).broken(),
+  EXPECT_EQ(shared_by("cooperative-sticky", {{"a", 0}, {"a", 1}, {"b", 0}, {"b", 1}}, {}).broken(),
             Clauses{"K-INV-68"});
 }
 

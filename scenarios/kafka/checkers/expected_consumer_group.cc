@@ -19,7 +19,7 @@ std::string group_summary(const kafka::ConsumerGroupUpdated& group) {
   for (const auto& share : group.members) {
     text += format(" {}@{}", share.member, share.epoch);
     for (const auto* partitions : {&share.assigned, &share.revoking, &share.target}) {
-      for (const auto& each : *partitions) text.append(each, each.rfind('-'));
+      for (const auto& each : *partitions) text += format("-{}", each.partition);
       text += ';';
     }
   }
@@ -39,14 +39,14 @@ std::string group_summary(const kafka::ConsumerGroupData& group) {
   return text;
 }
 
-std::optional<std::set<std::string>> named_heartbeat_partitions(
+std::optional<std::set<kafka::TopicPartition>> named_heartbeat_partitions(
     const std::vector<kafka::HeartbeatTopic>& topics,
     const ExpectedConsumerGroup::TopicNames& names) {
-  std::set<std::string> partitions;
+  std::set<kafka::TopicPartition> partitions;
   for (const auto& topic : topics) {
     if (!names.contains(topic.topic_id)) return std::nullopt;
     for (const auto number : topic.partitions)
-      partitions.insert(format("{}-{}", names.at(topic.topic_id), number));
+      partitions.insert({names.at(topic.topic_id), number});
   }
   return partitions;
 }
@@ -54,7 +54,7 @@ std::optional<std::set<std::string>> named_heartbeat_partitions(
 bool has_only_subscribed(const kafka::ConsumerShare& share) {
   for (const auto* partitions : {&share.assigned, &share.revoking, &share.target}) {
     for (const auto& each : *partitions) {
-      if (std::ranges::count(share.topics, topic_part(each)) == 0) return false;
+      if (std::ranges::count(share.topics, each.topic) == 0) return false;
     }
   }
   return true;
@@ -230,11 +230,11 @@ void ExpectedConsumerGroup::check_reconciled(const kafka::ConsumerShare& before,
                                              const kafka::ConsumerShare& after,
                                              const kafka::ConsumerGroupUpdated& group,
                                              const Partitions& owned, const Preconditions& step) {
-  const auto is_owned = [&](const std::string& each) { return owned.contains(each); };
-  const auto is_dropped = [&](const std::string& each) {
+  const auto is_owned = [&](const kafka::TopicPartition& each) { return owned.contains(each); };
+  const auto is_dropped = [&](const kafka::TopicPartition& each) {
     return std::ranges::count(after.target, each) == 0;
   };
-  const auto is_taken = [&](const std::string& each) {
+  const auto is_taken = [&](const kafka::TopicPartition& each) {
     return std::ranges::any_of(group.members, [&](const auto& other) {
       return other.member != after.member &&
              std::ranges::count(other.assigned, each) + std::ranges::count(other.revoking, each) >

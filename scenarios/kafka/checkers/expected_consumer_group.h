@@ -10,6 +10,7 @@
 #include "models/broker/consumer_group_facts.h"
 #include "models/broker/coordinator/consumer_group_records.h"
 #include "models/broker/group_facts.h"
+#include "models/protocol/ids.h"
 #include "scenarios/kafka/checkers/precondition.h"
 #include "sim/payload.h"
 
@@ -32,7 +33,7 @@ class ExpectedConsumerGroup {
 
  private:
   using Update = std::shared_ptr<const kafka::ConsumerGroupUpdated>;
-  using Partitions = std::set<std::string>;
+  using Partitions = std::set<kafka::TopicPartition>;
   struct Open {
     Instant at{};
     Update before{};

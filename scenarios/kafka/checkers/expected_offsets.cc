@@ -45,22 +45,23 @@ void ExpectedOffsets::raise_floor(Partition& partition, kafka::Offset at) const 
   partition.may_be_absent = false;
 }
 
-void ExpectedOffsets::remove(const std::string& partition) {
+void ExpectedOffsets::remove(const kafka::TopicPartition& partition) {
   for (auto& [name, known] : partitions_) {
-    if (to_string(name) != partition) continue;
+    if (name != partition) continue;
     const auto floor = std::exchange(known.floor, kafka::no_offset);
     std::erase_if(known.commits, [&](const Commit& each) { return each.at == floor; });
     known.may_be_absent = true;
   }
 }
 
-void ExpectedOffsets::check_expiry(const std::string& partition,
+void ExpectedOffsets::check_expiry(const kafka::TopicPartition& partition,
                                    const kafka::OffsetCommitRequest& commit,
                                    const Preconditions& step) const {
   for (const auto& topic : commit.topics) {
     for (const auto& each : topic.partitions)
-      step.require(may_cancel_ || partition != format("{}-{}", topic.name, each.partition_index),
-                   "K-OFS-7", "an offset expires while a commit of it is pending", partition);
+      step.require(
+          may_cancel_ || partition != kafka::TopicPartition{topic.name, each.partition_index},
+          "K-OFS-7", "an offset expires while a commit of it is pending", partition);
   }
 }
 

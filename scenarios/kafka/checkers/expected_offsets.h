@@ -8,6 +8,7 @@
 
 #include "models/broker/coordinator/group_records.h"
 #include "models/protocol/group_offsets.h"
+#include "models/protocol/ids.h"
 #include "scenarios/kafka/checkers/precondition.h"
 #include "sim/payload.h"
 
@@ -22,10 +23,10 @@ class ExpectedOffsets {
   /// The marker is loaded or acknowledged. It ends at least the records below `end`.
   void apply_marker(kafka::ProducerId producer, kafka::Offset end);
   /// It has expired or was deleted.
-  void remove(const std::string& partition);
+  void remove(const kafka::TopicPartition& partition);
   /// An offset expires while `commit` is being written.
-  void check_expiry(const std::string& partition, const kafka::OffsetCommitRequest& commit,
-                    const Preconditions& step) const;
+  void check_expiry(const kafka::TopicPartition& partition,
+                    const kafka::OffsetCommitRequest& commit, const Preconditions& step) const;
   /// A deletion also cancels the commits that are being written, which still succeed.
   void allow_cancelled_commits() { may_cancel_ = true; }
   /// The log ended at `log_end` when the request came.

@@ -42,7 +42,7 @@ class FollowersCopyTheirTerm : public SelectiveChecker {
     kafka::LeaderEpoch epoch;
     sim::EventId fact;
   };
-  CachedMap<std::pair<std::string, kafka::BrokerId>, Term> terms_;
+  CachedMap<std::pair<kafka::TopicPartition, kafka::BrokerId>, Term> terms_;
   std::int64_t copies_ = 0;
 };
 

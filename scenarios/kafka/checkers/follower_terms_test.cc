@@ -14,11 +14,11 @@ using testing::Witness;
 
 Clauses broken_by_a_batch_of(std::int32_t epoch, bool as_leader) {
   kafka::BecameFollower follows;
-  follows.partition = "t-0";
+  follows.partition = {"t", 0};
   follows.broker = BrokerId(1);
   follows.epoch = LeaderEpoch(4);
   kafka::BatchAppended appended;
-  appended.partition = "t-0";
+  appended.partition = {"t", 0};
   appended.broker = BrokerId(1);
   appended.epoch = LeaderEpoch(epoch);
   appended.as_leader = as_leader;

@@ -32,7 +32,7 @@
 namespace logquake::scenario {
 namespace {
 
-using GroupPartition = std::pair<std::string, std::string>;
+using GroupPartition = std::pair<std::string, kafka::TopicPartition>;
 
 class GroupOffsetsAreKept : public SelectiveChecker {
  public:
@@ -68,8 +68,7 @@ class GroupOffsetsAreKept : public SelectiveChecker {
           uses_[event.node][updated->group] = {};  // only a subscription keeps offsets (K-OFS-10)
       for (const auto& share : updated->members) {
         for (const auto& partition : share.assigned) {
-          if (std::ranges::count(share.topics, topic_of(partition)) > 0)
-            use.assigned.insert(partition);
+          if (std::ranges::count(share.topics, partition.topic) > 0) use.assigned.insert(partition);
         }
       }
     } else if (event.as<kafka::GroupsLoaded>() != nullptr) {
@@ -103,7 +102,7 @@ class GroupOffsetsAreKept : public SelectiveChecker {
   }
 
   struct Use {
-    std::set<std::string> assigned;
+    std::set<kafka::TopicPartition> assigned;
     std::optional<Instant> emptied;
   };
 
@@ -130,7 +129,7 @@ class GroupOffsetsAreKept : public SelectiveChecker {
 struct Stored {
   kafka::Offset offset;
   sim::EventId fact;
-  std::string place;                     // the partition of __consumer_offsets that has it
+  kafka::TopicPartition place;           // the partition of __consumer_offsets that has it
   kafka::Offset written_below;           // there
   kafka::LeaderEpoch epoch;              // in which its coordinator led that partition
   std::optional<sim::EventId> expired;   // unused for offsets.retention.minutes (K-OFS-7)
@@ -151,10 +150,9 @@ class CommitsSurvive : public SelectiveChecker {
     history_.on_fact(event);
     if (const auto* elected = event.as<kafka::LeaderElected>()) {
       // Who creates the topic may die before it says so.
-      if (is_partition_of(elected->partition, kafka::offsets_topic))
-        places_.insert(elected->partition);
+      if (elected->partition.topic == kafka::offsets_topic) places_.insert(elected->partition);
     } else if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
-      if (advanced->partition.starts_with(kafka::offsets_topic))
+      if (advanced->partition.topic == kafka::offsets_topic)
         watermarks_[{advanced->partition, advanced->leader}] = advanced->offset;
     } else if (const auto deleting = TopicIncarnation::deleting_at(event)) {
       forget(*deleting);
@@ -163,7 +161,7 @@ class CommitsSurvive : public SelectiveChecker {
       forget(*ended);
     } else if (const auto* committed = event.as<kafka::OffsetCommitted>()) {
       // A coordinator may hear of a deletion at any time after it.
-      if (!doomed_.ever_had(topic_of(committed->partition))) store(*committed, event.id);
+      if (!doomed_.ever_had(committed->partition.topic)) store(*committed, event.id);
     } else if (const auto* expired = event.as<kafka::OffsetExpired>()) {
       const auto stored = stored_.find({expired->group, expired->partition});
       if (stored != stored_.end()) stored->second.expired = event.id;
@@ -175,21 +173,20 @@ class CommitsSurvive : public SelectiveChecker {
       auto& kept = kept_[assigned->member];
       for (const auto& partition : assigned->partitions) {
         if (!kept.insert(partition).second) continue;
-        const auto stored = stored_.find({assigned->group, to_string(partition)});
+        const auto stored = stored_.find({assigned->group, partition});
         if (stored == stored_.end()) continue;
-        awaited_[{member_on(event.node_name, assigned->group), to_string(partition)}] =
-            stored->second;
+        awaited_[{member_on(event.node_name, assigned->group), partition}] = stored->second;
       }
     } else if (const auto* revoked = event.as<kafka::client::PartitionsRevoked>()) {
       for (const auto& partition : revoked->partitions) kept_[revoked->member].erase(partition);
     } else if (const auto* set = event.as<kafka::client::PositionSet>()) {
       judge(*set, std::string(event.node_name), findings);
-      const auto stored = stored_.find({set->group, to_string(set->partition)});
+      const auto stored = stored_.find({set->group, set->partition});
       if (stored != stored_.end() && set->offset < stored->second.offset)
         stored->second.rewound =
             std::min(set->offset, stored->second.rewound.value_or(set->offset));
     } else if (const auto* admitted = event.as<kafka::OffsetCommitAdmitted>()) {
-      auto stored = stored_.lower_bound({admitted->group, ""});
+      auto stored = stored_.lower_bound({admitted->group, {}});
       for (; stored != stored_.end() && stored->first.first == admitted->group; ++stored)
         stored->second.may_be_replaced = stored->second.rewound.has_value();
     }
@@ -221,8 +218,7 @@ class CommitsSurvive : public SelectiveChecker {
     Stored stored{.offset = fact.offset, .fact = id};
     if (!places_.empty()) {
       const auto count = static_cast<std::int32_t>(places_.size());
-      stored.place =
-          format("{}-{}", kafka::offsets_topic, kafka::partition_of_group(fact.group, count));
+      stored.place = kafka::offsets_partition(fact.group, count);
       const auto* log = history_->logs().find(stored.place, fact.coordinator);
       if (log != nullptr && !log->batches.empty()) {
         const auto open = log->batches.lower_bound(watermarks_[{stored.place, fact.coordinator}]);
@@ -243,7 +239,7 @@ class CommitsSurvive : public SelectiveChecker {
 
   void judge(const kafka::client::PositionSet& set, const std::string& machine,
              Findings& findings) {
-    const auto awaited = awaited_.find({member_on(machine, set.group), to_string(set.partition)});
+    const auto awaited = awaited_.find({member_on(machine, set.group), set.partition});
     if (awaited == awaited_.end()) return;
     const auto stored = std::move(awaited->second);
     awaited_.erase(awaited);
@@ -260,7 +256,7 @@ class CommitsSurvive : public SelectiveChecker {
                        harm,
                        Phrase("group {} resets its position in {} ({}): its committed offset "
                               "expired after offsets.retention.minutes without use",
-                              set.group, to_string(set.partition), set.why),
+                              set.group, set.partition, set.why),
                        scopes,
                        1,
                        {stored.fact, *stored.expired}},
@@ -273,7 +269,7 @@ class CommitsSurvive : public SelectiveChecker {
           {"K-INV-62",
            harm,
            Phrase("group {} resumes {} {} the committed offset that it had stored in {}", set.group,
-                  to_string(set.partition), harm == Harm::loss ? "above" : "below", stored.place),
+                  set.partition, harm == Harm::loss ? "above" : "below", stored.place),
            scopes,
            1,
            {stored.fact}},
@@ -284,17 +280,18 @@ class CommitsSurvive : public SelectiveChecker {
         "K-INV-62",
         Phrase("{} starts {} at offset {} ({}), but group {} had committed offset {} before the "
                "assignment",
-               machine, to_string(set.partition), set.offset, set.why, set.group, stored.offset),
+               machine, set.partition, set.offset, set.why, set.group, stored.offset),
         {stored.fact});
   }
 
   bool must_judge_;
   sim::SharedView<CleanHistory> history_;
-  std::set<std::string> places_;  // partitions of __consumer_offsets
-  std::map<std::pair<std::string, kafka::BrokerId>, kafka::Offset> watermarks_;  // of those
+  std::set<kafka::TopicPartition> places_;  // partitions of __consumer_offsets
+  std::map<std::pair<kafka::TopicPartition, kafka::BrokerId>, kafka::Offset>
+      watermarks_;  // of those
   std::map<GroupPartition, Stored> stored_;
-  std::map<std::pair<std::string, std::string>, Stored> awaited_;  // member, partition
-  std::map<std::string, std::set<kafka::TopicPartition>> kept_;    // by member
+  std::map<std::pair<std::string, kafka::TopicPartition>, Stored> awaited_;  // member, partition
+  std::map<std::string, std::set<kafka::TopicPartition>> kept_;              // by member
   std::int64_t positions_ = 0;
   DoomedTopics doomed_;
 };
@@ -317,7 +314,7 @@ class CommitsFollowProcessing : public SelectiveChecker {
     } else if (const auto* set = event.as<kafka::client::PositionSet>()) {
       // Where its settings let it begin, what lies before is not to be processed.
       if (set->why == "committed") return;
-      auto& end = processed_[{set->group, to_string(set->partition)}];
+      auto& end = processed_[{set->group, set->partition}];
       end = std::max(end, set->offset);
     } else if (const auto* committed = event.as<kafka::OffsetCommitted>()) {
       const auto end = processed_[{committed->group, committed->partition}];

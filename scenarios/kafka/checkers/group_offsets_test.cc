@@ -20,7 +20,7 @@ using testing::Clauses;
 using testing::Witness;
 
 kafka::OffsetCommitted commit_of(std::int64_t offset) {
-  return {.group = "g", .partition = "t-0", .coordinator = {}, .offset = Offset(offset)};
+  return {.group = "g", .partition = {"t", 0}, .coordinator = {}, .offset = Offset(offset)};
 }
 
 TEST(GroupOffsetsAreKept, BreaksWhereAnOldGenerationStores) {
@@ -41,7 +41,8 @@ TEST(GroupOffsetsAreKept, BreaksWhereAnOldGenerationStores) {
 
 TEST(GroupOffsetsAreKept, BreaksWhereAPositionExpiresInARebalance) {
   const auto broken_in = [](std::string state) {
-    kafka::OffsetExpired expired{.group = "g", .partition = "t-0", .group_state = std::move(state)};
+    kafka::OffsetExpired expired{
+        .group = "g", .partition = {"t", 0}, .group_state = std::move(state)};
     return Witness(group_offsets_are_kept()).state(expired).end().broken();
   };
 
@@ -55,7 +56,7 @@ TEST(GroupOffsetsAreKept,
     return Witness(group_offsets_are_kept_for(least_age))
         .state(kafka::OffsetCommitAdmitted{.group = "g"})
         .state(sim::FaultStruck{.fault = std::move(fault)})
-        .state(kafka::OffsetExpired{.group = "g", .partition = "t-0", .group_state = "Empty"})
+        .state(kafka::OffsetExpired{.group = "g", .partition = {"t", 0}, .group_state = "Empty"})
         .end()
         .broken();
   };
@@ -150,9 +151,9 @@ TEST(CommitsSurvive, LetsGoOfThemWithTheirTopic) {  // K-OFS-9
 /// A member takes t-0 up after `lost` befell the position 5 that its group had there.
 Witness begins_anew(const std::function<void(Witness&)>& lost) {
   Witness witness(commits_survive(true));
-  witness.state(kafka::LeaderElected{.partition = "__consumer_offsets-0"});
+  witness.state(kafka::LeaderElected{.partition = {"__consumer_offsets", 0}});
   witness.state(kafka::BatchAppended{
-      .partition = "__consumer_offsets-0", .broker = kafka::BrokerId(1), .as_leader = true});
+      .partition = {"__consumer_offsets", 0}, .broker = kafka::BrokerId(1), .as_leader = true});
   auto commit = commit_of(5);
   commit.coordinator = kafka::BrokerId(1);
   witness.state(commit);
@@ -165,14 +166,15 @@ Witness begins_anew(const std::function<void(Witness&)>& lost) {
 
 TEST(CommitsSurvive, ExcusesWhatHadExpiredAndWhatThePowerTook) {
   const auto expired = begins_anew([](Witness& witness) {
-    witness.state(kafka::OffsetExpired{.group = "g", .partition = "t-0", .group_state = "Empty"});
+    witness.state(
+        kafka::OffsetExpired{.group = "g", .partition = {"t", 0}, .group_state = "Empty"});
   });
   const auto powerless = begins_anew([](Witness& witness) {
     witness.state(sim::NodeLostPower{.node = "broker-1"});
     witness.state(
-        kafka::LogLoaded{.broker = kafka::BrokerId(1), .partition = "__consumer_offsets-0"});
+        kafka::LogLoaded{.broker = kafka::BrokerId(1), .partition = {"__consumer_offsets", 0}});
     witness.state(
-        kafka::BecameLeader{.partition = "__consumer_offsets-0", .leader = kafka::BrokerId(1)});
+        kafka::BecameLeader{.partition = {"__consumer_offsets", 0}, .leader = kafka::BrokerId(1)});
   });
 
   EXPECT_EQ(expired.broken(), Clauses{});
@@ -196,7 +198,7 @@ TEST(CommitsFollowProcessing, TakesAGroupsFirstPositionForItsBeginning) {
                                           .offset = Offset(7),
                                           .why = "latest"})
         .state(commit_of(committed))
-        .state(RecordProcessed{.group = "g", .partition = "t-0", .offset = Offset(7)})
+        .state(RecordProcessed{.group = "g", .partition = {"t", 0}, .offset = Offset(7)})
         .end()
         .broken();
   };
@@ -208,7 +210,7 @@ TEST(CommitsFollowProcessing, TakesAGroupsFirstPositionForItsBeginning) {
 TEST(CommitsFollowProcessing, BreaksWhereAPositionIsStoredBeforeItsRecordsAreProcessed) {
   const auto broken_by = [](std::int64_t offset) {
     return Witness(commits_follow_processing())
-        .state(RecordProcessed{.group = "g", .partition = "t-0", .offset = Offset(4)})
+        .state(RecordProcessed{.group = "g", .partition = {"t", 0}, .offset = Offset(4)})
         .state(commit_of(offset))
         .end()
         .broken();

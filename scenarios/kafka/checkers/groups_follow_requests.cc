@@ -103,9 +103,9 @@ class GroupsFollowRequests : public StepChecker {
         kafka::LeaveGroupRequest, kafka::OffsetFetchRequest, kafka::OffsetDeleteRequest>(request);
   }
 
-  Shard* shard_of(const std::string& partition, const sim::TraceEvent& event) {
-    if (partition[0] != '_' || !is_partition_of(partition, kafka::offsets_topic)) return nullptr;
-    return &shards_[event.node][std::stoi(partition.substr(partition.rfind('-') + 1))];
+  Shard* shard_of(const kafka::TopicPartition& partition, const sim::TraceEvent& event) {
+    if (partition.topic != kafka::offsets_topic) return nullptr;
+    return &shards_[event.node][partition.partition];
   }
   Shard& home_of(const std::string& group, const sim::TraceEvent& event) {
     return shards_[event.node][kafka::partition_of_group(group, partitions_)];
@@ -271,8 +271,7 @@ class GroupsFollowRequests : public StepChecker {
         }
       }
     } else if (const auto* elected = event.as<kafka::LeaderElected>()) {
-      if (is_partition_of(elected->partition, kafka::offsets_topic))
-        created_.insert(elected->partition);
+      if (elected->partition.topic == kafka::offsets_topic) created_.insert(elected->partition);
     } else if (const auto* struck = event.as<sim::FaultStruck>()) {
       is_off_ = DiskDamage::is_lie(*struck);
     } else if (event.as<sim::NodeStarted>() != nullptr) {
@@ -360,7 +359,7 @@ class GroupsFollowRequests : public StepChecker {
   }
 
   std::int32_t partitions_;
-  std::set<std::string> created_;  // of them
+  std::set<kafka::TopicPartition> created_;  // of them
   std::map<sim::NodeId, std::map<std::int32_t, Shard>> shards_;
   ExpectedConsumerGroup::TopicNames names_;  // empty once a name may mean two topics
   bool has_deleted_topics_ = false;

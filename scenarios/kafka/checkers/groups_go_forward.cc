@@ -38,8 +38,7 @@ class GroupsGoForward : public SelectiveChecker {
     } else if (const auto* set = event.as<client::PositionSet>()) {
       auto& reading = reads_[{event.node, set->partition, set->client}];
       // Where the log was cut below it, commits of what it was given before may be under way.
-      const auto position =
-          compacted_.next_readable(to_string(set->partition), reading.end, *transactions_);
+      const auto position = compacted_.next_readable(set->partition, reading.end, *transactions_);
       const auto under_way = set->why == "committed"
                                  ? kafka::Offset{}
                                  : std::max({position, reading.under_way, reading.skipped});
@@ -83,10 +82,10 @@ class GroupsGoForward : public SelectiveChecker {
   };
 
   // The next leader may lack the markers that a consumer's position has passed.
-  void note_skipped(const std::string& partition) {
+  void note_skipped(const kafka::TopicPartition& partition) {
     if (!transactions_->is_used()) return;
     for (auto& [reader, reading] : reads_) {
-      if (to_string(std::get<1>(reader)) == partition)
+      if (std::get<1>(reader) == partition)
         reading.skipped =
             std::max(reading.skipped, transactions_->next_visible(partition, reading.end));
     }
@@ -96,11 +95,11 @@ class GroupsGoForward : public SelectiveChecker {
                             Findings& findings) {
     auto& reading = reads_.of(event.node, fact.partition, fact.client);
     reading.end = fact.offset + 1;
-    const auto& committed = committed_[to_string(fact.partition)];
+    const auto& committed = committed_[fact.partition];
     if (fact.offset < committed) return;
     findings.violation("K-INV-70",
                        Phrase("{}: {} receives offset {}, but the high watermark never exceeded {}",
-                              to_string(fact.partition), event.node_name, fact.offset, committed));
+                              fact.partition, event.node_name, fact.offset, committed));
   }
 
   void commit(const client::OffsetCommitted& fact, const sim::TraceEvent& event,
@@ -110,18 +109,17 @@ class GroupsGoForward : public SelectiveChecker {
     if (found == reads_.end()) return;  // an operator's tool
     auto& reading = found->second;
     if (fact.offset > std::max(reading.end, reading.skipped) &&
-        fact.offset >
-            compacted_.next_readable(to_string(fact.partition), reading.end, *transactions_)) {
+        fact.offset > compacted_.next_readable(fact.partition, reading.end, *transactions_)) {
       if (fact.offset <= reading.under_way) return;
-      findings.violation(
-          "K-INV-65", Phrase("{}: {} commits offset {}, but has consumed only up to offset {}",
-                             to_string(fact.partition), event.node_name, fact.offset, reading.end));
+      findings.violation("K-INV-65",
+                         Phrase("{}: {} commits offset {}, but has consumed only up to offset {}",
+                                fact.partition, event.node_name, fact.offset, reading.end));
     } else if (fact.offset < reading.committed) {
       // Stored in their order, the answers to two commits may reach the application in the other.
-      if (stored_[{fact.group, to_string(fact.partition)}] == reading.committed) return;
-      findings.violation("K-INV-63", Phrase("{}: {} commits offset {} after it had committed {}",
-                                            to_string(fact.partition), event.node_name, fact.offset,
-                                            reading.committed));
+      if (stored_[{fact.group, fact.partition}] == reading.committed) return;
+      findings.violation(
+          "K-INV-63", Phrase("{}: {} commits offset {} after it had committed {}", fact.partition,
+                             event.node_name, fact.offset, reading.committed));
     }
     // It has been there twice, and nothing tells of which time this is.
     if (reading.begin < fact.offset && fact.offset == reading.under_way) return;
@@ -136,7 +134,7 @@ class GroupsGoForward : public SelectiveChecker {
                                             fact.group, fact.generation, last));
     }
     last = fact.generation;
-    std::map<std::string, std::string> owners;
+    std::map<kafka::TopicPartition, std::string> owners;
     for (const auto& share : fact.shares) {
       for (const auto& partition : share.partitions) {
         const auto [owner, is_new] = owners.try_emplace(partition, share.member);
@@ -153,9 +151,11 @@ class GroupsGoForward : public SelectiveChecker {
   sim::SharedView<TransactionLog> transactions_;
   CompactedOffsets compacted_;
   CachedMap<std::tuple<sim::NodeId, kafka::TopicPartition, std::string>, Reading> reads_;
-  CachedMap<std::string, kafka::Offset> committed_;  // the highest watermark that a leader had
+  CachedMap<kafka::TopicPartition, kafka::Offset>
+      committed_;  // the highest watermark that a leader had
   std::map<std::pair<kafka::BrokerId, std::string>, kafka::Generation> generations_;
-  std::map<std::pair<std::string, std::string>, kafka::Offset> stored_;  // by group and partition
+  std::map<std::pair<std::string, kafka::TopicPartition>, kafka::Offset>
+      stored_;  // by group and partition
   std::int64_t commits_ = 0;
 };
 

@@ -38,7 +38,7 @@ client::OffsetCommitted commits(int offset) {
 }
 
 kafka::HighWatermarkAdvanced committed_up_to(int offset) {
-  return {.partition = "orders-0",
+  return {.partition = {"orders", 0},
           .leader = BrokerId(1),
           .epoch = kafka::LeaderEpoch(0),
           .offset = Offset(offset),
@@ -114,13 +114,14 @@ TEST(GroupsGoForward, NobodyReadsWhatIsNotCommitted) {
 TEST(GroupsGoForward, GenerationsRiseUnderOneCoordinator) {
   EXPECT_TRUE(reader().state(hands_out(1, {})).state(hands_out(2, {})).broken().empty());
   EXPECT_EQ(reader().state(hands_out(2, {})).state(hands_out(2, {})).broken(), Clauses{"K-INV-61"});
-  EXPECT_TRUE(reader()
-                  .state(hands_out(2, {}))
-                  .state(kafka::GroupsLoaded{
-                      .coordinator = BrokerId(1), .partition = "__consumer_offsets-1", .epoch = {}})
-                  .state(hands_out(2, {}))
-                  .broken()
-                  .empty());
+  EXPECT_TRUE(
+      reader()
+          .state(hands_out(2, {}))
+          .state(kafka::GroupsLoaded{
+              .coordinator = BrokerId(1), .partition = {"__consumer_offsets", 1}, .epoch = {}})
+          .state(hands_out(2, {}))
+          .broken()
+          .empty());
 }
 
 TEST(GroupsGoForward, AForgottenGroupBeginsAnew) {
@@ -134,7 +135,7 @@ TEST(GroupsGoForward, AForgottenGroupBeginsAnew) {
 
 TEST(GroupsGoForward, APartitionHasOneOwner) {
   EXPECT_EQ(reader()
-                .state(hands_out(1, {{"a", "app", {"orders-0"}}, {"b", "app", {"orders-0"}}}))
+                .state(hands_out(1, {{"a", "app", {{"orders", 0}}}, {"b", "app", {{"orders", 0}}}}))
                 .broken(),
             Clauses{"K-INV-60"});
 }

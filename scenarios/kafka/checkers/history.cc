@@ -47,7 +47,7 @@ class ClientHistory : public SelectiveChecker {
       place(*set, event, findings);
     } else if (const auto* revoked = event.as<client::PartitionsRevoked>()) {
       for (const auto& partition : revoked->partitions)
-        positions_.erase({event.node, revoked->client, to_string(partition)});
+        positions_.erase({event.node, revoked->client, partition});
     } else if (event.as<sim::NodeStarted>() != nullptr) {
       std::erase_if(positions_,
                     [&](const auto& each) { return std::get<0>(each.first) == event.node; });
@@ -79,7 +79,7 @@ class ClientHistory : public SelectiveChecker {
 
  private:
   struct Sent {
-    std::string partition;
+    kafka::TopicPartition partition;
     Version version;
     kafka::Offset after;  // the last offset that its producer had been told of there
   };
@@ -110,7 +110,7 @@ class ClientHistory : public SelectiveChecker {
   // ---- producers ----
 
   void send(const client::RecordSent& fact) {
-    auto partition = to_string(fact.partition);
+    auto partition = fact.partition;
     if (fact.value_digest == 0) orders_[partition].deleted.insert(fact.key_digest);
     const auto after = told_.try_emplace({fact.session, partition}, kafka::no_offset).first->second;
     under_way_[{fact.session, fact.send}] = {
@@ -154,7 +154,7 @@ class ClientHistory : public SelectiveChecker {
   // ---- consumers ----
 
   void place(const client::PositionSet& fact, const sim::TraceEvent& event, Findings& findings) {
-    const auto partition = to_string(fact.partition);
+    const auto partition = fact.partition;
     const auto [position, is_new] = positions_.try_emplace({event.node, fact.client, partition});
     const auto before = std::exchange(position->second, fact.offset);
     auto& order = orders_[partition];
@@ -173,7 +173,7 @@ class ClientHistory : public SelectiveChecker {
 
   void deliver(const client::RecordDelivered& fact, const sim::TraceEvent& event,
                Findings& findings) {
-    const auto partition = to_string(fact.partition);
+    const auto partition = fact.partition;
     auto& order = orders_[partition];
     const Version version{fact.key_digest, fact.value_digest};
     order.note(version, fact.offset);
@@ -194,7 +194,7 @@ class ClientHistory : public SelectiveChecker {
 
   // ---- after the final read ----
 
-  void judge_writes(const std::string& partition, const VersionOrder& order,
+  void judge_writes(const kafka::TopicPartition& partition, const VersionOrder& order,
                     Findings& findings) const {
     for (const auto& [offset, write] : order.acknowledged) {
       const auto found = order.found.find(offset);
@@ -210,33 +210,34 @@ class ClientHistory : public SelectiveChecker {
       const auto what = Phrase("{}: records were acknowledged, but {}", partition, fate);
       if (const auto* excuse = excuse_of_loss(partition, order, offset, is_there)) {
         findings.breach(
-            {clause, Harm::loss, what, {report::topic_scope(topic_of(partition))}, 1, {write.fact}},
+            {clause, Harm::loss, what, {report::topic_scope(partition.topic)}, 1, {write.fact}},
             excuse->grant());
       } else if (write.acks != -1) {
         findings.breach(
             {clause,
              Harm::loss,
              Phrase("{}: acks=1 guarantees only that the leader has written them", what),
-             {report::topic_scope(topic_of(partition))},
+             {report::topic_scope(partition.topic)},
              1,
              {write.fact}},
             {&excuses::acks_1});
-      } else if (deleted_.contains(topic_of(partition))) {
+      } else if (deleted_.contains(partition.topic)) {
         findings.breach({clause,
                          Harm::loss,
                          Phrase("{}: the topic has since been deleted", what),
-                         {report::topic_scope(topic_of(partition))},
+                         {report::topic_scope(partition.topic)},
                          1,
                          {write.fact}},
                         {&excuses::deleted_topic});
       } else {
-        return findings.violation_about(
-            {partition}, clause, Phrase("{}, starting at offset {}", what, offset), {write.fact});
+        return findings.violation_about({to_string(partition)}, clause,
+                                        Phrase("{}, starting at offset {}", what, offset),
+                                        {write.fact});
       }
     }
   }
 
-  const CleanHistory::Excuse* excuse_of_loss(const std::string& partition,
+  const CleanHistory::Excuse* excuse_of_loss(const kafka::TopicPartition& partition,
                                              const VersionOrder& order, kafka::Offset offset,
                                              bool is_replaced) const {
     for (auto batch = order.batches.lower_bound(offset); batch != order.batches.end(); ++batch) {
@@ -247,7 +248,7 @@ class ClientHistory : public SelectiveChecker {
     return is_replaced ? nullptr : losses_->excuse_of_hole(partition, offset, offset + 1);
   }
 
-  static void judge_refusals(const std::string& partition, const VersionOrder& order,
+  static void judge_refusals(const kafka::TopicPartition& partition, const VersionOrder& order,
                              Findings& findings) {
     auto refused = order.refused;
     // An application may send the same again.
@@ -266,7 +267,7 @@ class ClientHistory : public SelectiveChecker {
     }
   }
 
-  void judge_skips(const std::string& partition, const VersionOrder& order,
+  void judge_skips(const kafka::TopicPartition& partition, const VersionOrder& order,
                    Findings& findings) const {
     for (const auto& [from, skip] : order.skips) {
       const auto end = order.found.lower_bound(skip.to);
@@ -284,31 +285,31 @@ class ClientHistory : public SelectiveChecker {
         return findings.violation(
             "K-ANO-7", Phrase("{}, starting at offset {}", what, passed->first), {skip.fact});
       findings.breach(
-          {"K-ANO-7", Harm::loss, what, {report::topic_scope(topic_of(partition))}, 1, {skip.fact}},
+          {"K-ANO-7", Harm::loss, what, {report::topic_scope(partition.topic)}, 1, {skip.fact}},
           excuse->grant());
     }
   }
 
   /// read_committed consumers skip it, and compaction removes it. transactions-are-atomic judges the abort.
-  bool is_aborted(const std::string& partition, kafka::Offset offset) const {
+  bool is_aborted(const kafka::TopicPartition& partition, kafka::Offset offset) const {
     return losses_->transactions().visibility(partition, offset) ==
            TransactionLog::Visibility::aborted;
   }
 
   /// Whether `offset`, or one above it, may legally have been given out anew.
-  bool may_have_changed(const std::string& partition, kafka::Offset offset) const {
-    return losses_->excuse_from(partition, offset) != nullptr ||
-           deleted_.contains(topic_of(partition));
+  bool may_have_changed(const kafka::TopicPartition& partition, kafka::Offset offset) const {
+    return losses_->excuse_from(partition, offset) != nullptr || deleted_.contains(partition.topic);
   }
 
   sim::SharedView<CleanHistory> losses_;
-  std::map<std::string, VersionOrder> orders_;
-  std::map<std::pair<std::int64_t, std::int64_t>, Sent> under_way_;     // by session and number
-  std::map<std::pair<std::int64_t, std::string>, kafka::Offset> told_;  // by session and partition
+  std::map<kafka::TopicPartition, VersionOrder> orders_;
+  std::map<std::pair<std::int64_t, std::int64_t>, Sent> under_way_;  // by session and number
+  std::map<std::pair<std::int64_t, kafka::TopicPartition>, kafka::Offset>
+      told_;  // by session and partition
   // The next that each is to be given: by machine, client and partition.
-  std::map<std::tuple<sim::NodeId, std::string, std::string>, kafka::Offset> positions_;
+  std::map<std::tuple<sim::NodeId, std::string, kafka::TopicPartition>, kafka::Offset> positions_;
   // An injected OFFSET_OUT_OF_RANGE allows one reset: by client and partition.
-  std::set<std::pair<std::string, std::string>> told_to_reset_;
+  std::set<std::pair<std::string, kafka::TopicPartition>> told_to_reset_;
   std::set<std::string> deleted_;  // topics
 };
 

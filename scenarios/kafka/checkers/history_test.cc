@@ -24,13 +24,13 @@ class History : public ::testing::Test {
   }
   void write(int offset, int value, std::int16_t acks = -1, int key = 1) {
     send(value, key);
-    witness.state(kafka::BatchAppended{.partition = "t-0",
+    witness.state(kafka::BatchAppended{.partition = {"t", 0},
                                        .broker = leader,
                                        .as_leader = true,
                                        .base_offset = Offset(offset),
                                        .last_offset = Offset(offset)});
     witness.state(
-        kafka::ProduceAcknowledged{"t-0", leader, {}, Offset(offset), Offset(offset), acks});
+        kafka::ProduceAcknowledged{{"t", 0}, leader, {}, Offset(offset), Offset(offset), acks});
     witness.state(kafka::client::RecordAcknowledged{"p", 1, value, partition, Offset(offset), acks,
                                                     true, key, value});
   }
@@ -45,7 +45,7 @@ class History : public ::testing::Test {
   /// Offsets and values.
   testing::Witness& find(std::initializer_list<std::pair<int, int>> records, int end) {
     for (const auto& [offset, value] : records) read(std::string(final_reader), offset, value);
-    return witness.state(PartitionRead{"t-0", Offset(end)}).end();
+    return witness.state(PartitionRead{{"t", 0}, Offset(end)}).end();
   }
 
   const kafka::TopicPartition partition{"t", 0};
@@ -77,7 +77,7 @@ TEST_F(History, AllowsOneResetAfterAnInjectedOffsetOutOfRange) {
   place("consumer-1", 5, "committed");
   witness.state(kafka::RequestFailed{.client = "consumer-1",
                                      .error = kafka::ErrorCode::offset_out_of_range,
-                                     .partitions = {"t-0"}});
+                                     .partitions = {{"t", 0}}});
   place("consumer-1", 7, "latest");
   EXPECT_EQ(witness.told(), "");
   place("consumer-1", 9, "latest");
@@ -88,11 +88,11 @@ TEST_F(History, AllowsNoResetForAnotherClientPartitionOrInjectedError) {
   using enum kafka::ErrorCode;
   place("consumer-1", 5, "committed");
   witness.state(kafka::RequestFailed{
-      .client = "consumer-2", .error = offset_out_of_range, .partitions = {"t-0"}});
+      .client = "consumer-2", .error = offset_out_of_range, .partitions = {{"t", 0}}});
   witness.state(kafka::RequestFailed{
-      .client = "consumer-1", .error = offset_out_of_range, .partitions = {"t-1"}});
+      .client = "consumer-1", .error = offset_out_of_range, .partitions = {{"t", 1}}});
   witness.state(kafka::RequestFailed{
-      .client = "consumer-1", .error = not_leader_or_follower, .partitions = {"t-0"}});
+      .client = "consumer-1", .error = not_leader_or_follower, .partitions = {{"t", 0}}});
   place("consumer-1", 7, "latest");
   EXPECT_EQ(witness.broken(), Clauses{"K-INV-69"});
 }
@@ -118,8 +118,8 @@ TEST_F(History, AllowsWhatOnlyItsLeaderHadToBeLost) {
 TEST_F(History, AllowsWhatAnUncleanElectionTookAndNothingAfterIt) {
   const kafka::BrokerId heir(2);
   write(0, 10);
-  witness.state(kafka::LeaderElected{"t-0", heir, kafka::LeaderEpoch(1), {heir}, {}, true});
-  witness.state(kafka::BecameLeader{"t-0", heir, kafka::LeaderEpoch(1), {heir}});
+  witness.state(kafka::LeaderElected{{"t", 0}, heir, kafka::LeaderEpoch(1), {heir}, {}, true});
+  witness.state(kafka::BecameLeader{{"t", 0}, heir, kafka::LeaderEpoch(1), {heir}});
   write(1, 11);
 
   EXPECT_EQ(find({{0, 99}}, 1).broken(), Clauses{"K-ANO-4"});
@@ -129,7 +129,8 @@ TEST_F(History, AllowsWhatAnUncleanElectionTookAndNothingAfterIt) {
 TEST_F(History, AllowsWhatLiesBelowTheStart) {
   write(0, 10);
   write(1, 11);
-  witness.state(kafka::LogStartMoved{.partition = "t-0", .broker = leader, .log_start = Offset(1)});
+  witness.state(
+      kafka::LogStartMoved{.partition = {"t", 0}, .broker = leader, .log_start = Offset(1)});
   EXPECT_EQ(find({{1, 11}}, 2).told(), "");
 }
 
@@ -137,7 +138,7 @@ TEST_F(History, LetsCompactionTakeAllButTheNewestOfAKey) {  // K-INV-21
   write(0, 10);
   write(1, 11, -1, 2);
   write(2, 12);
-  witness.state(kafka::LogCleaned{.partition = "t-0"});
+  witness.state(kafka::LogCleaned{.partition = {"t", 0}});
 
   EXPECT_TRUE(find({{2, 12}}, 3).told().ends_with("starting at offset 1\n")) << witness.told();
 }
@@ -179,7 +180,8 @@ TEST_F(History, FindsAPollThatGoesBackByItself) {  // K-CON-12
 
 TEST_F(History, FindsAResetOfAPositionThatTheLogStillHas) {
   place("consumer-1", 0, "earliest");
-  witness.state(kafka::LogStartMoved{.partition = "t-0", .broker = leader, .log_start = Offset(3)});
+  witness.state(
+      kafka::LogStartMoved{.partition = {"t", 0}, .broker = leader, .log_start = Offset(3)});
   place("consumer-1", 3, "earliest");
   EXPECT_EQ(witness.told(), "");
 

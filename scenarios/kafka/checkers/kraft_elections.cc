@@ -101,7 +101,7 @@ void EligibleElections::note_elections(const kafka::kraft::MetadataChanged& fact
     if (before == fact.before->partitions.end() || after.leader == kafka::no_broker) continue;
     if (!kafka::kraft::has(before->second.isr, after.leader) &&
         !kafka::kraft::has(before->second.elr, after.leader))
-      partitions_[to_string(id)].last_resort = after.leader_epoch;
+      partitions_[id].last_resort = after.leader_epoch;
   }
 }
 

@@ -10,6 +10,7 @@
 
 #include "harness/scenario/checker.h"
 #include "models/kraft/facts.h"
+#include "models/protocol/ids.h"
 #include "scenarios/common/disk_damage.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "sim/trace/shared_view.h"
@@ -58,7 +59,7 @@ class EligibleElections {
   void note_elections(const kafka::kraft::MetadataChanged& fact);
 
   sim::SharedView<CleanHistory> history_;
-  std::map<std::string, Partition> partitions_;
+  std::map<kafka::TopicPartition, Partition> partitions_;
 };
 
 }  // namespace logquake::scenario

@@ -89,10 +89,10 @@ class LeadersFenceProducers : public StepChecker {
   }
 
   void follow_log(const sim::TraceEvent& event) {
-    const auto tail_of = [&](const std::string& partition) -> Tail& {
+    const auto tail_of = [&](const kafka::TopicPartition& partition) -> Tail& {
       return tails_.of(event.node, partition);
     };
-    const auto drop_below = [&](const std::string& partition, kafka::Offset start) {
+    const auto drop_below = [&](const kafka::TopicPartition& partition, kafka::Offset start) {
       std::erase_if(tail_of(partition), [&](const Batch& each) { return each.base < start; });
     };
     if (const auto* cut = event.as<kafka::LogTruncated>()) {
@@ -137,8 +137,8 @@ class LeadersFenceProducers : public StepChecker {
     if (tail.size() > most_batches) tail.pop_front();
   }
 
-  void check_transactional(const Tail& tail, const Batch& batch, const std::string& partition,
-                           const Preconditions& step) {
+  void check_transactional(const Tail& tail, const Batch& batch,
+                           const kafka::TopicPartition& partition, const Preconditions& step) {
     ++checked_;
     const auto* last = latest(tail, batch.producer);
     if (last == nullptr) return;
@@ -172,8 +172,8 @@ class LeadersFenceProducers : public StepChecker {
       for (const auto& topic : response.results_by_transaction[i].topic_results) {
         for (const auto& [number, error] : topic.results_by_partition) {
           if (error == kafka::ErrorCode::none)
-            verified_[{asked.producer_id, asked.producer_epoch,
-                       format("{}-{}", topic.name, number)}] = {now, !asked.verify_only};
+            verified_[{asked.producer_id, asked.producer_epoch, {topic.name, number}}] = {
+                now, !asked.verify_only};
         }
       }
     }
@@ -198,7 +198,7 @@ class LeadersFenceProducers : public StepChecker {
       const auto& results = response.responses[topic].partition_responses;
       for (std::size_t i = 0; i < results.size(); ++i) {
         if (results[i].error_code != kafka::ErrorCode::out_of_order_sequence_number) continue;
-        const auto partition = format("{}-{}", response.responses[topic].name, results[i].index);
+        const kafka::TopicPartition partition{response.responses[topic].name, results[i].index};
         // The response may have waited for other partitions. The oldest open refusal is no later than its own.
         auto& refusals = refusals_[{event.node, partition}];
         if (refusals.empty()) continue;
@@ -225,14 +225,14 @@ class LeadersFenceProducers : public StepChecker {
     sim::EventId after;
     bool adds = false;
   };
-  using Replica = std::pair<sim::NodeId, std::string>;
+  using Replica = std::pair<sim::NodeId, kafka::TopicPartition>;
 
   bool verifies_partitions_;
   Duration expiration_;
   CachedMap<Replica, Tail> tails_;
   std::map<Replica, std::vector<sim::EventId>> refusals_;
   std::map<sim::NodeId, sim::EventId> cut_at_;
-  std::map<std::tuple<kafka::ProducerId, kafka::ProducerEpoch, std::string>, Verification>
+  std::map<std::tuple<kafka::ProducerId, kafka::ProducerEpoch, kafka::TopicPartition>, Verification>
       verified_;
   std::set<kafka::ProducerId> ended_under_v1_;
   bool may_have_holes_ = false;

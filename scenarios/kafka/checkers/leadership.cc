@@ -40,7 +40,8 @@ class OneLeaderPerEpoch : public SelectiveChecker {
   }
 
  private:
-  CachedMap<std::pair<std::string, kafka::LeaderEpoch>, std::pair<kafka::BrokerId, sim::EventId>>
+  CachedMap<std::pair<kafka::TopicPartition, kafka::LeaderEpoch>,
+            std::pair<kafka::BrokerId, sim::EventId>>
       leaders_;
 };
 
@@ -74,7 +75,7 @@ class HighWatermarkNeverFalls : public SelectiveChecker {
   }
 
  private:
-  CachedMap<std::tuple<std::string, kafka::BrokerId, kafka::LeaderEpoch>,
+  CachedMap<std::tuple<kafka::TopicPartition, kafka::BrokerId, kafka::LeaderEpoch>,
             std::pair<kafka::Offset, sim::EventId>>
       highest_;
   std::int64_t moves_ = 0;
@@ -128,7 +129,8 @@ class InSyncMeansCaughtUp : public SelectiveChecker {
                        [&](kafka::BrokerId member) { return found->second.contains(member); });
   }
 
-  std::map<std::string, std::set<kafka::BrokerId>> restarted_;  // since the last leader took over
+  std::map<kafka::TopicPartition, std::set<kafka::BrokerId>>
+      restarted_;  // since the last leader took over
   std::int64_t changes_ = 0;
 };
 

@@ -14,7 +14,7 @@ using testing::Clauses;
 using testing::Witness;
 
 kafka::BatchAppended appended(int broker, int epoch, bool as_leader = true) {
-  return {.partition = "t-0",
+  return {.partition = {"t", 0},
           .broker = BrokerId(broker),
           .as_leader = as_leader,
           .epoch = LeaderEpoch(epoch)};
@@ -41,7 +41,7 @@ TEST(OneLeaderPerEpoch, BeginsAnewWithATopicOfTheSameName) {
 }
 
 kafka::HighWatermarkAdvanced moved(std::int64_t offset, int epoch = 0) {
-  return {.partition = "t-0",
+  return {.partition = {"t", 0},
           .leader = BrokerId(1),
           .epoch = LeaderEpoch(epoch),
           .offset = Offset(offset)};
@@ -59,7 +59,7 @@ TEST(HighWatermarkNeverFalls, BreaksWhereItFallsWithinOneEpochOfOneLife) {
 }
 
 kafka::IsrExpanded joined(std::int64_t end, std::int64_t epoch_start, std::int64_t watermark) {
-  return {.partition = "t-0",
+  return {.partition = {"t", 0},
           .epoch_start = Offset(epoch_start),
           .high_watermark = Offset(watermark),
           .follower_end = Offset(end)};
@@ -78,7 +78,7 @@ TEST(InSyncMeansCaughtUp, LetsAMemberLoseItsLogWhileTheRequestIsOnItsWay) {
     auto late = joined(0, 5, 5);
     late.added = {BrokerId(2)};
     return Witness(in_sync_means_caught_up())
-        .state(kafka::LogLoaded{.broker = BrokerId(broker), .partition = "t-0"})
+        .state(kafka::LogLoaded{.broker = BrokerId(broker), .partition = {"t", 0}})
         .state(late)
         .broken();
   };
@@ -91,7 +91,7 @@ TEST(InSyncMeansCaughtUp, BreaksWhereALeaderIsNotInSyncOrNobodyIs) {
   const auto broken_by = [](int leader, std::vector<BrokerId> isr) {
     return Witness(in_sync_means_caught_up())
         .state(kafka::LeaderElected{
-            .partition = "t-0", .leader = BrokerId(leader), .isr = std::move(isr)})
+            .partition = {"t", 0}, .leader = BrokerId(leader), .isr = std::move(isr)})
         .broken();
   };
 

@@ -14,7 +14,7 @@ using testing::Witness;
 Clauses broken_by_a_start_at(std::int64_t start) {
   return Witness(log_start_within_watermark())
       .state(kafka::LogStartMoved{
-          .partition = "t-0", .log_start = Offset(start), .high_watermark = Offset(5)})
+          .partition = {"t", 0}, .log_start = Offset(start), .high_watermark = Offset(5)})
       .end()
       .broken();
 }

@@ -76,7 +76,7 @@ class LogsAreDurable : public SelectiveChecker {
     kafka::Offset recovery_point;
   };
   struct Broker {
-    std::map<std::string, Log> logs;
+    std::map<kafka::TopicPartition, Log> logs;
     std::set<std::string, std::less<>> loaded;  // folders
     bool has_started = false;
   };
@@ -86,7 +86,7 @@ class LogsAreDurable : public SelectiveChecker {
     return format("{}/{}", parent(folder), name);
   }
 
-  Log* find(const sim::TraceEvent& event, const std::string& partition) {
+  Log* find(const sim::TraceEvent& event, const kafka::TopicPartition& partition) {
     auto& logs = brokers_[event.node].logs;
     const auto log = logs.find(partition);
     return log == logs.end() || log->second.folder.empty() ? nullptr : &log->second;
@@ -220,8 +220,8 @@ class LogsAreDurable : public SelectiveChecker {
         "K-INV-23", Phrase("{} replaced {} without syncing it first", event.node_name, file.path));
   }
 
-  std::map<sim::NodeId, Broker> brokers_;                    // since their last start
-  std::set<std::pair<sim::NodeId, std::string>> truncated_;  // and not appended to since
+  std::map<sim::NodeId, Broker> brokers_;                              // since their last start
+  std::set<std::pair<sim::NodeId, kafka::TopicPartition>> truncated_;  // and not appended to since
   std::map<sim::NodeId, sim::EventId> power_losses_;
   DiskDamage damage_;
   std::int64_t flushes_ = 0;

@@ -56,7 +56,7 @@ class TwoSent : public Witness {
 };
 
 kafka::BatchAppended appended(std::int32_t sequence, std::int64_t offset) {
-  return {.partition = "t-0",
+  return {.partition = {"t", 0},
           .broker = kafka::BrokerId(1),
           .as_leader = true,
           .base_offset = kafka::Offset(offset),
@@ -67,7 +67,7 @@ kafka::BatchAppended appended(std::int32_t sequence, std::int64_t offset) {
 
 TEST(OrderPerKey, JudgesWhatRetentionTookLongAgoBeforeItForgets) {  // K-INV-41
   const kafka::LogStartMoved moved{
-      .partition = "t-0", .broker = kafka::BrokerId(1), .log_start = kafka::Offset(5000)};
+      .partition = {"t", 0}, .broker = kafka::BrokerId(1), .log_start = kafka::Offset(5000)};
 
   EXPECT_EQ(TwoSent().read(2, 0).read(1, 1).state(moved).broken(), Clauses{"K-INV-41"});
   TwoSent read_again;
@@ -116,10 +116,10 @@ TEST(OrderPerKey, ExcusesAChangeOnlyWhereThePowerTookTheRecord) {
   // Broker 2 had the record, lost it with its power and leads.
   TwoSent powerless;
   powerless.state(kafka::BatchAppended{
-      .partition = "t-0", .broker = kafka::BrokerId(2), .epoch = kafka::no_leader_epoch});
+      .partition = {"t", 0}, .broker = kafka::BrokerId(2), .epoch = kafka::no_leader_epoch});
   powerless.state(sim::NodeLostPower{.node = "broker-2"});
-  powerless.state(kafka::LogLoaded{.broker = kafka::BrokerId(2), .partition = "t-0"});
-  powerless.state(kafka::BecameLeader{.partition = "t-0", .leader = kafka::BrokerId(2)});
+  powerless.state(kafka::LogLoaded{.broker = kafka::BrokerId(2), .partition = {"t", 0}});
+  powerless.state(kafka::BecameLeader{.partition = {"t", 0}, .leader = kafka::BrokerId(2)});
   powerless.read(1, 0).read(2, 0).end();
   EXPECT_EQ(powerless.broken(), Clauses{});
   EXPECT_EQ(powerless.excused(), Clauses{"K-INV-1 (precondition: clean history under F3)"});
@@ -135,10 +135,10 @@ TEST(OrderPerKey, ExcusesAReaderThatStillHeldWhatThePowerTook) {
 
   TwoSent powerless;
   powerless.state(kafka::BatchAppended{
-      .partition = "t-0", .broker = kafka::BrokerId(2), .epoch = kafka::no_leader_epoch});
+      .partition = {"t", 0}, .broker = kafka::BrokerId(2), .epoch = kafka::no_leader_epoch});
   powerless.state(sim::NodeLostPower{.node = "broker-2"});
-  powerless.state(kafka::LogLoaded{.broker = kafka::BrokerId(2), .partition = "t-0"});
-  powerless.state(kafka::BecameLeader{.partition = "t-0", .leader = kafka::BrokerId(2)});
+  powerless.state(kafka::LogLoaded{.broker = kafka::BrokerId(2), .partition = {"t", 0}});
+  powerless.state(kafka::BecameLeader{.partition = {"t", 0}, .leader = kafka::BrokerId(2)});
   EXPECT_EQ(read_new_log_first(powerless), Clauses{});
   EXPECT_EQ(powerless.excused(), Clauses{"K-INV-1 (precondition: clean history under F3)"});
 }
@@ -162,11 +162,12 @@ TEST(OrderPerKey, ExcusesOvertakingAtALeaderThatKnewNothingOfTheProducer) {
 
 TEST(OrderPerKey, ExcusesADuplicateThatARestartedLeaderCouldNotKnow) {
   const auto refuse = [](TwoSent& sent) {
-    sent.state(kafka::ProduceRefused{
-        .partition = "t-0", .broker = kafka::BrokerId(1), .error = "OUT_OF_ORDER_SEQUENCE_NUMBER"});
+    sent.state(kafka::ProduceRefused{.partition = {"t", 0},
+                                     .broker = kafka::BrokerId(1),
+                                     .error = "OUT_OF_ORDER_SEQUENCE_NUMBER"});
   };
   const auto restart_and_refuse = [&](TwoSent& sent) {
-    sent.state(kafka::LogLoaded{.broker = kafka::BrokerId(1), .partition = "t-0"});
+    sent.state(kafka::LogLoaded{.broker = kafka::BrokerId(1), .partition = {"t", 0}});
     refuse(sent);
   };
   TwoSent restarted(true, {}, restart_and_refuse);
@@ -183,8 +184,9 @@ TEST(OrderPerKey, ExcusesADuplicateThatARestartedLeaderCouldNotKnow) {
 
 TEST(OrderPerKey, ExcusesADuplicateOfWhatALeaderTookBeforeEarlierRecords) {
   const auto refuse = [](TwoSent& sent) {
-    sent.state(kafka::ProduceRefused{
-        .partition = "t-0", .broker = kafka::BrokerId(1), .error = "OUT_OF_ORDER_SEQUENCE_NUMBER"});
+    sent.state(kafka::ProduceRefused{.partition = {"t", 0},
+                                     .broker = kafka::BrokerId(1),
+                                     .error = "OUT_OF_ORDER_SEQUENCE_NUMBER"});
   };
   const auto take_and_refuse = [&](std::int32_t sequence) {
     return [&refuse, sequence](TwoSent& sent) {

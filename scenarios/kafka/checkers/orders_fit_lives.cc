@@ -41,8 +41,7 @@ class OrdersFitLives : public SelectiveChecker {
       // A topic that is marked for deletion has no more elections, so a dead leader keeps its epoch.
       if (created->path.starts_with(deletion_marks)) {
         const auto& topic = *marked_.insert(created->path.substr(deletion_marks.size())).first;
-        std::erase_if(elections_,
-                      [&](const auto& each) { return is_partition_of(each.first, topic); });
+        std::erase_if(elections_, [&](const auto& each) { return each.first.topic == topic; });
       }
       // A controller may see the registration before the broker has its answer.
       const auto broker = std::find_if(unregistered_.begin(), unregistered_.end(), [&](auto id) {
@@ -60,7 +59,7 @@ class OrdersFitLives : public SelectiveChecker {
       for (const auto broker : changed->live) found_alive_[broker] = latest_;
     } else if (const auto* elected = event.as<kafka::LeaderElected>()) {
       // A reassignment still raises the epoch of a marked topic, and keeps its dead leader.
-      if (!marked_.contains(topic_of(elected->partition)))
+      if (!marked_.contains(elected->partition.topic))
         elections_[elected->partition][elected->epoch] = event.id;
     } else if (const auto* became = event.as<kafka::BecameLeader>()) {
       ++orders_;
@@ -103,7 +102,7 @@ class OrdersFitLives : public SelectiveChecker {
   // By a new controller, in their present life; and how far ZooKeeper had come by then.
   std::map<kafka::BrokerId, zookeeper::Zxid> found_alive_;
   zookeeper::Zxid latest_;
-  std::map<std::string, std::map<kafka::LeaderEpoch, sim::EventId>> elections_;
+  std::map<kafka::TopicPartition, std::map<kafka::LeaderEpoch, sim::EventId>> elections_;
   std::set<std::string> marked_;  // topics, for deletion
   std::int64_t orders_ = 0;
 };

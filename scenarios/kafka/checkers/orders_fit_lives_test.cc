@@ -19,14 +19,14 @@ using testing::Witness;
 
 kafka::LeaderElected elected(std::int32_t broker, std::int32_t epoch) {
   kafka::LeaderElected fact;
-  fact.partition = "t-0";
+  fact.partition = {"t", 0};
   fact.leader = BrokerId(broker);
   fact.epoch = LeaderEpoch(epoch);
   return fact;
 }
 kafka::BecameLeader became(std::int32_t broker, std::int32_t epoch) {
   kafka::BecameLeader fact;
-  fact.partition = "t-0";
+  fact.partition = {"t", 0};
   fact.leader = BrokerId(broker);
   fact.epoch = LeaderEpoch(epoch);
   return fact;

@@ -147,9 +147,8 @@ class PartitionStatesAreValid : public scenario::StepChecker {
   }
 
   void check_election(const LeaderElected& fact, const Replicas& live, Findings& findings) {
-    const auto id = parse_topic_partition(fact.partition);
-    if (!id || !is_complete_) return;
-    const auto& states = partitions_[*id].states;
+    if (!is_complete_) return;
+    const auto& states = partitions_[fact.partition].states;
     if (states.size() < 2 || states.back().leader_epoch != fact.epoch) return;
     const auto& before = states[states.size() - 2];
     if (before.leader_epoch + 1 != fact.epoch || fact.leader == before.leader ||
@@ -169,9 +168,8 @@ class PartitionStatesAreValid : public scenario::StepChecker {
   }
 
   void check_assignment(const ReplicasAssigned& fact, Findings& findings) {
-    const auto id = parse_topic_partition(fact.partition);
-    if (!id || !is_complete_) return;
-    auto& history = partitions_[*id];
+    if (!is_complete_) return;
+    auto& history = partitions_[fact.partition];
     for (const BrokerId each : history.catching_up) {
       if (contains(fact.replicas, each) && !contains(fact.adding, each))
         findings.violation(

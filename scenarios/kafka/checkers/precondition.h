@@ -2,33 +2,52 @@
 #pragma once
 
 #include <algorithm>
+#include <concepts>
 #include <string>
 #include <string_view>
 
 #include "harness/scenario/checker.h"
 #include "models/protocol/errors.h"
+#include "models/protocol/ids.h"
 #include "sim/base/phrase.h"
 #include "sim/node.h"
 
 namespace logquake::scenario {
+
+/// Refers to a name or a partition, which becomes text only if a precondition fails.
+class LazyName {
+ public:
+  LazyName() = default;
+  template <std::convertible_to<std::string_view> Text>
+  LazyName(const Text& text) : text_(text) {}  // NOLINT(*-explicit-*)
+  LazyName(const kafka::TopicPartition& partition)
+      : partition_(&partition) {}  // NOLINT(*-explicit-*)
+
+  std::string text() const {
+    return partition_ != nullptr ? to_string(*partition_) : std::string(text_);
+  }
+
+ private:
+  std::string_view text_;
+  const kafka::TopicPartition* partition_ = nullptr;
+};
 
 /// One step of one group, transactional id, partition or client.
 struct Preconditions {
   const sim::TraceEvent& event;
   Findings& findings;
   std::string_view noun;  // "group"
-  std::string_view name;
+  LazyName name;
 
   /// On the machine's monotonic clock, which its timeouts use.
   Instant now() const { return event.machine != nullptr ? event.machine->now() : event.at; }
 
-  void require(bool holds, const char* clause, const char* otherwise,
-               std::string_view detail = {}) const {
+  void require(bool holds, const char* clause, const char* otherwise, LazyName detail = {}) const {
     if (!holds) fail(clause, otherwise, detail);
   }
-  [[gnu::noinline]] void fail(const char* clause, const char* what, std::string_view detail) const {
-    findings.violation(clause, Phrase("{} {} on {}: {}{}{}", noun, name, event.node_name, what,
-                                      detail.empty() ? "" : ": ", detail));
+  [[gnu::noinline]] void fail(const char* clause, const char* what, LazyName detail) const {
+    findings.violation(clause, Phrase("{} {} on {}: {}{}{}", noun, name.text(), event.node_name,
+                                      what, detail.text().empty() ? "" : ": ", detail.text()));
   }
 };
 

@@ -40,8 +40,7 @@ void ProcessedOnce::note_rewinds(const sim::TraceEvent& event) {
     if (changed->to == "Dead") note(report::group_scope(changed->group));
   } else if (const auto* injected = event.as<kafka::RequestFailed>()) {
     if (injected->error != kafka::ErrorCode::offset_out_of_range) return;
-    for (const auto& partition : injected->partitions)
-      note(report::topic_scope(topic_of(partition)));
+    for (const auto& partition : injected->partitions) note(report::topic_scope(partition.topic));
   } else if (const auto ended = TopicIncarnation::ended_at(event)) {
     note(report::topic_scope(ended->name()));
   }
@@ -50,7 +49,7 @@ void ProcessedOnce::note_rewinds(const sim::TraceEvent& event) {
 bool ProcessedOnce::was_rewound(const Input& input, const Range& earlier,
                                 const Range& later) const {
   const std::array scopes{report::group_scope(input.first),
-                          report::topic_scope(topic_of(input.second))};
+                          report::topic_scope(input.second.topic)};
   return std::ranges::any_of(scopes, [&](const std::string& scope) {
     const auto found = rewinds_.find(scope);
     return found != rewinds_.end() && found->second.lower_bound(earlier.transaction->began) !=
@@ -89,7 +88,7 @@ void ProcessedOnce::judge(const CleanHistory& history, Findings& findings) const
              report::Harm::duplicates,
              Phrase("{}: two committed transactions of group {} processed the same record",
                     input.second, input.first),
-             {report::topic_scope(topic_of(input.second)), report::group_scope(input.first)},
+             {report::topic_scope(input.second.topic), report::group_scope(input.first)},
              1,
              {earlier->event, range.event}},
             grant);

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "harness/scenario/checker.h"
+#include "models/protocol/ids.h"
 #include "scenarios/kafka/views/clean_history.h"
 
 namespace logquake::scenario {
@@ -29,7 +30,7 @@ class ProcessedOnce {
     kafka::Offset last;
     sim::EventId event;
   };
-  using Input = std::pair<std::string, std::string>;  // group and partition
+  using Input = std::pair<std::string, kafka::TopicPartition>;  // group and partition
 
   void note_rewinds(const sim::TraceEvent& event);
   bool was_rewound(const Input& input, const Range& earlier, const Range& later) const;

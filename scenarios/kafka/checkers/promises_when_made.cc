@@ -42,7 +42,7 @@ class PromisesHoldWhenMade : public SelectiveChecker {
     } else {
       ends_.on_fact(event, history_->logs());
       if (const auto* deleted = event.as<kafka::ReplicaDeleted>()) {
-        own_least_.erase(topic_of(deleted->partition));  // it may come back as any other
+        own_least_.erase(deleted->partition.topic);  // it may come back as any other
       } else if (const auto* expanded = event.as<kafka::IsrExpanded>()) {
         unheard_.erase(expanded->partition);
         judge_members(*expanded, findings);
@@ -72,14 +72,15 @@ class PromisesHoldWhenMade : public SelectiveChecker {
   }
 
  private:
-  void excuse_miscounts(const std::string& partition, sim::EventId id, Findings& findings) {
+  void excuse_miscounts(const kafka::TopicPartition& partition, sim::EventId id,
+                        Findings& findings) {
     for (const auto& [follower, end, excuse] : history_->miscounts()) {
       auto& replica = ends_.partition(partition).replicas[follower];
       if (replica.end < end) replica.excused_end = std::max(replica.excused_end, end);
       findings.breach({"K-INV-6",
                        Harm::divergence,
-                       partition,
-                       {report::topic_scope(topic_of(partition))},
+                       to_string(partition),
+                       {report::topic_scope(partition.topic)},
                        1,
                        {id}},
                       excuse->grant());
@@ -115,8 +116,7 @@ class PromisesHoldWhenMade : public SelectiveChecker {
     int holders = 0;
     for (const auto& [broker, replica] : partition.replicas)
       holders += replica.has(fact.last_offset) ? 1 : 0;
-    const auto own =
-        own_least_.empty() ? own_least_.end() : own_least_.find(topic_of(fact.partition));
+    const auto own = own_least_.empty() ? own_least_.end() : own_least_.find(fact.partition.topic);
     const auto few = few_replicas_.find(fact.partition);
     const int usual = few == few_replicas_.end() ? least_ : few->second;
     const int least = own == own_least_.end() ? usual : own->second;
@@ -153,7 +153,7 @@ class PromisesHoldWhenMade : public SelectiveChecker {
                            loss->expected, loss->lost_power ? "synced" : "written"));
   }
 
-  void judge_heir(const std::string& name, kafka::BrokerId heir, kafka::LeaderEpoch epoch,
+  void judge_heir(const kafka::TopicPartition& name, kafka::BrokerId heir, kafka::LeaderEpoch epoch,
                   std::string_view clause, Findings& findings) {
     const auto& partition = ends_.partition(name);
     if (!partition.counts(epoch) || epoch < partition.led_in) return;
@@ -209,10 +209,10 @@ class PromisesHoldWhenMade : public SelectiveChecker {
   }
 
   int least_;
-  std::map<std::string, int> few_replicas_;  // of partitions that have fewer than least_
-  std::map<std::string, int> own_least_;     // by topic
+  std::map<kafka::TopicPartition, int> few_replicas_;  // of partitions that have fewer than least_
+  std::map<std::string, int> own_least_;               // by topic
   // What the controller has stored, until the leader has heard of it.
-  std::map<std::string, std::pair<kafka::IsrAltered, sim::EventId>> unheard_;
+  std::map<kafka::TopicPartition, std::pair<kafka::IsrAltered, sim::EventId>> unheard_;
   sim::SharedView<CleanHistory> history_;
   ReplicaEnds ends_;
   std::int64_t answers_ = 0;
@@ -256,8 +256,8 @@ class RolesAndStarts : public SelectiveChecker {
     kafka::Offset start{};
   };
 
-  void take_role(const std::string& partition, kafka::BrokerId broker, kafka::LeaderEpoch epoch,
-                 Findings& findings) {
+  void take_role(const kafka::TopicPartition& partition, kafka::BrokerId broker,
+                 kafka::LeaderEpoch epoch, Findings& findings) {
     ++roles_;
     auto& known = replicas_[{broker, partition}].epoch;
     if (epoch < known) {
@@ -269,7 +269,7 @@ class RolesAndStarts : public SelectiveChecker {
     known = epoch;
   }
 
-  std::map<std::pair<kafka::BrokerId, std::string>, Replica> replicas_;
+  std::map<std::pair<kafka::BrokerId, kafka::TopicPartition>, Replica> replicas_;
   std::int64_t roles_ = 0;
 };
 

@@ -17,7 +17,7 @@ constexpr DurabilityProfile safe{
     .replicas = 3, .min_insync_replicas = 2, .unclean_leader_election = false};
 
 kafka::BecameLeader leads(int broker, int epoch, int start, int high_watermark) {
-  return {.partition = "orders-0",
+  return {.partition = {"orders", 0},
           .leader = BrokerId(broker),
           .epoch = LeaderEpoch(epoch),
           .isr = {BrokerId(1), BrokerId(2)},
@@ -26,7 +26,7 @@ kafka::BecameLeader leads(int broker, int epoch, int start, int high_watermark) 
 }
 
 kafka::BatchAppended appends(int broker, int offset, bool as_leader = false) {
-  return {.partition = "orders-0",
+  return {.partition = {"orders", 0},
           .broker = BrokerId(broker),
           .as_leader = as_leader,
           .epoch = LeaderEpoch(0),
@@ -38,7 +38,7 @@ kafka::BatchAppended appends(int broker, int offset, bool as_leader = false) {
 }
 
 kafka::HighWatermarkAdvanced commits(int broker, int offset, int log_end) {
-  return {.partition = "orders-0",
+  return {.partition = {"orders", 0},
           .leader = BrokerId(broker),
           .epoch = LeaderEpoch(0),
           .offset = Offset(offset),
@@ -46,7 +46,7 @@ kafka::HighWatermarkAdvanced commits(int broker, int offset, int log_end) {
 }
 
 kafka::ProduceAcknowledged answers(int broker, int offset, std::int16_t acks = -1) {
-  return {.partition = "orders-0",
+  return {.partition = {"orders", 0},
           .leader = BrokerId(broker),
           .epoch = LeaderEpoch(0),
           .base_offset = Offset(offset),
@@ -56,7 +56,7 @@ kafka::ProduceAcknowledged answers(int broker, int offset, std::int16_t acks = -
 
 kafka::LogLoaded loads(int broker, int end) {
   return {.broker = BrokerId(broker),
-          .partition = "orders-0",
+          .partition = {"orders", 0},
           .log_start = {},
           .log_end = Offset(end),
           .high_watermark = {}};
@@ -83,7 +83,7 @@ TEST(PromisesWhenMade, OneLogIsEnoughOnlyForAPartitionWithOneReplica) {
     alone.isr = {BrokerId(1)};
     Witness witness(promises_hold_when_made(safe));
     return witness
-        .state(kafka::LeaderElected{.partition = "orders-0",
+        .state(kafka::LeaderElected{.partition = {"orders", 0},
                                     .leader = BrokerId(1),
                                     .epoch = LeaderEpoch(0),
                                     .isr = alone.isr,
@@ -116,7 +116,7 @@ TEST(PromisesWhenMade, WhomTheControllerHasInSyncCountsBeforeTheLeaderHearsOfIt)
   const auto commit_after = [](std::vector<BrokerId> stored) {
     return one_record()
         .state(appends(3, 0))
-        .state(kafka::IsrAltered{"orders-0", BrokerId(1), LeaderEpoch(0), std::move(stored)})
+        .state(kafka::IsrAltered{{"orders", 0}, BrokerId(1), LeaderEpoch(0), std::move(stored)})
         .state(appends(1, 1, true))
         .state(appends(2, 1))
         .state(commits(1, 2, 2))
@@ -131,7 +131,7 @@ TEST(PromisesWhenMade, WhoLeadsHasAllThatWasCommitted) {
   EXPECT_TRUE(one_record().state(leads(2, 1, 1, 0)).broken().empty());
   EXPECT_EQ(one_record().state(leads(3, 1, 0, 0)).broken(), Clauses{"K-INV-4"});
   EXPECT_EQ(one_record()
-                .state(kafka::LogTruncated{.partition = "orders-0",
+                .state(kafka::LogTruncated{.partition = {"orders", 0},
                                            .broker = BrokerId(2),
                                            .epoch = LeaderEpoch(1),
                                            .to = Offset(0),
@@ -189,7 +189,7 @@ TEST(PromisesWhenMade, AProcessThatDiesLosesNothing) {
 
 TEST(PromisesWhenMade, WhatWasSyncedOutlivesThePower) {
   auto witness = one_record();
-  witness.state(kafka::LogFlushed{BrokerId(2), "orders-0", Offset(1)})
+  witness.state(kafka::LogFlushed{BrokerId(2), {"orders", 0}, Offset(1)})
       .state(sim::NodeLostPower{.node = "broker-2"})
       .state(loads(2, 0));
 
@@ -198,7 +198,7 @@ TEST(PromisesWhenMade, WhatWasSyncedOutlivesThePower) {
 
 TEST(PromisesWhenMade, WhoJoinsHasWhatTheLeaderBelieves) {
   const auto joins = [](int end) {
-    return kafka::IsrExpanded{.partition = "orders-0",
+    return kafka::IsrExpanded{.partition = {"orders", 0},
                               .leader = BrokerId(1),
                               .epoch = LeaderEpoch(0),
                               .isr = {BrokerId(1), BrokerId(2), BrokerId(3)},
@@ -222,7 +222,7 @@ TEST(PromisesWhenMade, WhoKeptItsLogUnderALeaderThatLostItsOwnMayJoin) {
       .state(leads(1, 0, 0, 0))
       .state(appends(1, 0, true))
       .state(leads(1, 1, 1, 0))
-      .state(kafka::IsrExpanded{.partition = "orders-0",
+      .state(kafka::IsrExpanded{.partition = {"orders", 0},
                                 .leader = BrokerId(1),
                                 .epoch = LeaderEpoch(1),
                                 .isr = {BrokerId(1), BrokerId(3)},
@@ -242,7 +242,7 @@ TEST(PromisesWhenMade, WhoKeptItsLogBesideALeaderThatLostItsOwnMayJoin) {  // K-
     witness.state(appends(3, 0)).state(sim::NodeLostPower{.node = "broker-1"}).state(loads(1, 0));
     witness.state(leads(1, 1, 0, 0));
     if (hears_of_it) {
-      witness.state(kafka::LogTruncated{.partition = "orders-0",
+      witness.state(kafka::LogTruncated{.partition = {"orders", 0},
                                         .broker = BrokerId(3),
                                         .epoch = LeaderEpoch(1),
                                         .to = Offset(0),
@@ -252,7 +252,7 @@ TEST(PromisesWhenMade, WhoKeptItsLogBesideALeaderThatLostItsOwnMayJoin) {  // K-
     }
     witness.state(leads(2, 2, 1, 0));
     return witness
-        .state(kafka::IsrExpanded{.partition = "orders-0",
+        .state(kafka::IsrExpanded{.partition = {"orders", 0},
                                   .leader = BrokerId(2),
                                   .epoch = LeaderEpoch(2),
                                   .isr = {BrokerId(2), BrokerId(3)},
@@ -270,10 +270,10 @@ TEST(PromisesWhenMade, WhoKeptItsLogBesideALeaderThatLostItsOwnMayJoin) {  // K-
 // It has fetched nothing yet where its leader's log begins, and lacks nothing.
 TEST(PromisesWhenMade, WhoBeginsAnewWhereTheLogBeginsMayJoin) {
   auto witness = one_record();
-  witness.state(kafka::LogStartMoved{"orders-0", BrokerId(1), Offset(1), Offset(1)})
-      .state(kafka::LogTruncated{.partition = "orders-0", .broker = BrokerId(3), .why = ""})
-      .state(kafka::LogStartMoved{"orders-0", BrokerId(3), Offset(1), Offset(1)})
-      .state(kafka::IsrExpanded{.partition = "orders-0",
+  witness.state(kafka::LogStartMoved{{"orders", 0}, BrokerId(1), Offset(1), Offset(1)})
+      .state(kafka::LogTruncated{.partition = {"orders", 0}, .broker = BrokerId(3), .why = ""})
+      .state(kafka::LogStartMoved{{"orders", 0}, BrokerId(3), Offset(1), Offset(1)})
+      .state(kafka::IsrExpanded{.partition = {"orders", 0},
                                 .leader = BrokerId(1),
                                 .epoch = LeaderEpoch(0),
                                 .isr = {BrokerId(1), BrokerId(3)},
@@ -289,12 +289,12 @@ TEST(PromisesWhenMade, OnlyAnEmptyLogKeepsItsEndBeforeALeaderThatBeginsAnew) {
   const auto broken_after = [](const auto& last_of_second) {
     auto witness = one_record();
     witness.state(last_of_second)
-        .state(kafka::LeaderElected{.partition = "orders-0",
+        .state(kafka::LeaderElected{.partition = {"orders", 0},
                                     .leader = BrokerId(3),
                                     .epoch = LeaderEpoch(1),
                                     .unclean = true})
         .state(leads(3, 1, 0, 0))
-        .state(kafka::IsrExpanded{.partition = "orders-0",
+        .state(kafka::IsrExpanded{.partition = {"orders", 0},
                                   .leader = BrokerId(3),
                                   .epoch = LeaderEpoch(1),
                                   .added = {BrokerId(2)},
@@ -302,7 +302,7 @@ TEST(PromisesWhenMade, OnlyAnEmptyLogKeepsItsEndBeforeALeaderThatBeginsAnew) {
     return witness.broken();
   };
 
-  EXPECT_EQ(broken_after(kafka::LogStartMoved{"orders-0", BrokerId(2), Offset(1), Offset(1)}),
+  EXPECT_EQ(broken_after(kafka::LogStartMoved{{"orders", 0}, BrokerId(2), Offset(1), Offset(1)}),
             Clauses{});
   EXPECT_EQ(broken_after(appends(2, 1)), Clauses{"K-INV-16"});
 }
@@ -313,8 +313,8 @@ TEST(PromisesWhenMade, ACutLogEndsWhereItWasCut) {
   witness.state(appends(1, 1, true))
       .state(appends(2, 1))
       .state(commits(1, 2, 2))
-      .state(kafka::LogStartMoved{"orders-0", BrokerId(1), Offset(2), Offset(2)})
-      .state(kafka::LogTruncated{.partition = "orders-0",
+      .state(kafka::LogStartMoved{{"orders", 0}, BrokerId(1), Offset(2), Offset(2)})
+      .state(kafka::LogTruncated{.partition = {"orders", 0},
                                  .broker = BrokerId(3),
                                  .epoch = LeaderEpoch(0),
                                  .to = Offset(0),
@@ -348,14 +348,14 @@ TEST(PromisesWhenMade, ADeposedLeaderCommitsNothingThatALaterOneHasLost) {
 
 TEST(RolesAndStarts, OnlyRise) {
   const auto follows = [](int epoch) {
-    return kafka::BecameFollower{.partition = "orders-0",
+    return kafka::BecameFollower{.partition = {"orders", 0},
                                  .broker = BrokerId(2),
                                  .leader = BrokerId(1),
                                  .epoch = LeaderEpoch(epoch),
                                  .log_end = {}};
   };
   const auto starts = [](int offset) {
-    return kafka::LogStartMoved{"orders-0", BrokerId(2), Offset(offset), Offset(9)};
+    return kafka::LogStartMoved{{"orders", 0}, BrokerId(2), Offset(offset), Offset(9)};
   };
   const auto judged = [] { return Witness(roles_and_starts_never_go_back()); };
 
@@ -365,14 +365,14 @@ TEST(RolesAndStarts, OnlyRise) {
   EXPECT_TRUE(judged().state(starts(3)).state(starts(4)).broken().empty());
   EXPECT_EQ(judged().state(starts(3)).state(starts(2)).broken(), Clauses{"K-INV-9"});
   const kafka::LogTruncated all{
-      .partition = "orders-0", .broker = BrokerId(2), .to = Offset(1), .why = ""};
+      .partition = {"orders", 0}, .broker = BrokerId(2), .to = Offset(1), .why = ""};
   EXPECT_TRUE(judged().state(starts(3)).state(all).state(starts(2)).broken().empty())
       << "it parted from its leader's below its own start";
 }
 
 TEST(PromisesHoldWhenMade, CountsWhatAReplicaHadThatWasMovedAway) {
   auto witness = one_record();
-  witness.state(kafka::ReplicaDeleted{.broker = BrokerId(2), .partition = "orders-0"});
+  witness.state(kafka::ReplicaDeleted{.broker = BrokerId(2), .partition = {"orders", 0}});
 
   EXPECT_EQ(witness.state(answers(1, 0)).broken(), Clauses{});
   witness.state(appends(1, 1, true)).state(commits(1, 2, 2));
@@ -384,13 +384,13 @@ TEST(PromisesHoldWhenMade, LetsALeaderThatMissedAnEpochCountOnALogThatWasCut) { 
     auto witness = one_record();
     witness.state(appends(3, 0)).state(appends(1, 1, true)).state(appends(2, 1));
     witness.state(leads(3, 1, 1, 1));
-    witness.state(kafka::LogTruncated{.partition = "orders-0",
+    witness.state(kafka::LogTruncated{.partition = {"orders", 0},
                                       .broker = BrokerId(2),
                                       .epoch = LeaderEpoch(1),
                                       .to = Offset(1),
                                       .from = Offset(2)});
     if (has_heard)
-      witness.state(kafka::BecameFollower{.partition = "orders-0", .broker = BrokerId(1)});
+      witness.state(kafka::BecameFollower{.partition = {"orders", 0}, .broker = BrokerId(1)});
     witness.state(leads(1, 2, 2, 1)).state(commits(1, 2, 2)).state(answers(1, 1));
     return witness;
   };
@@ -405,9 +405,9 @@ TEST(PromisesHoldWhenMade, LetsALogThatWasEmptiedComeBackAtZero) {  // K-REP-35
     auto witness = one_record();
     witness.state(appends(1, 1, true)).state(appends(2, 1)).state(commits(1, 2, 2));
     witness.state(kafka::LogStartMoved{
-        .partition = "orders-0", .broker = BrokerId(2), .log_start = Offset(1)});
-    witness.state(
-        kafka::LogTruncated{.partition = "orders-0", .broker = BrokerId(2), .to = Offset(offset)});
+        .partition = {"orders", 0}, .broker = BrokerId(2), .log_start = Offset(1)});
+    witness.state(kafka::LogTruncated{
+        .partition = {"orders", 0}, .broker = BrokerId(2), .to = Offset(offset)});
     return witness.state(loads(2, 0)).broken();
   };
 

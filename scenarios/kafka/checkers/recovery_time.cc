@@ -75,7 +75,7 @@ class RecoversInTime : public SelectiveChecker {
 
   RecoveryTimes times_;
   // A follower below this offset is catching up. The high watermark alone would not do: it stands still while the ISR is below min.insync.replicas.
-  CachedMap<std::string, kafka::Offset> backlog_ends_;
+  CachedMap<kafka::TopicPartition, kafka::Offset> backlog_ends_;
   std::vector<Instant> catching_up_;
   std::set<sim::NodeId> coordinators_;
   bool may_wait_long_ = false;  // for max.poll.interval.ms or metadata.max.age.ms

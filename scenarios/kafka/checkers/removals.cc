@@ -268,7 +268,7 @@ class RemovalsAreAllowed : public SelectiveChecker {
   }
 
   Duration producer_age_;
-  std::map<std::string, Partition> partitions_;
+  std::map<kafka::TopicPartition, Partition> partitions_;
   std::map<std::string, std::string> settings_;  // by entity, as first applied
   DiskDamage damage_;
   sim::SharedView<TransactionLog> transactions_;

@@ -28,8 +28,7 @@ class ReplacedMembersStayGone : public SelectiveChecker {
                        kafka::client::PartitionsAssigned>();
     history_.on_fact(event);
     if (const auto* elected = event.as<kafka::LeaderElected>()) {
-      if (is_partition_of(elected->partition, kafka::offsets_topic))
-        places_.insert(elected->partition);
+      if (elected->partition.topic == kafka::offsets_topic) places_.insert(elected->partition);
     } else if (const auto* replaced = event.as<kafka::GroupMemberReplaced>()) {
       // Where the old id comes back, the replacement could not be stored.
       gone_.erase(replaced->member);
@@ -68,12 +67,12 @@ class ReplacedMembersStayGone : public SelectiveChecker {
 
   const CleanHistory::Excuse* excuse_of(const std::string& group, sim::EventId replacement) const {
     if (places_.empty()) return nullptr;
-    const auto place = kafka::partition_of_group(group, static_cast<std::int32_t>(places_.size()));
-    return history_->excuse_since(format("{}-{}", kafka::offsets_topic, place), replacement);
+    const auto place = kafka::offsets_partition(group, static_cast<std::int32_t>(places_.size()));
+    return history_->excuse_since(place, replacement);
   }
 
   sim::SharedView<CleanHistory> history_;
-  std::set<std::string> places_;                     // partitions of __consumer_offsets
+  std::set<kafka::TopicPartition> places_;           // partitions of __consumer_offsets
   std::map<std::string, std::string> predecessors_;  // of members that have nothing yet
   std::map<std::string, sim::EventId> gone_;
   std::map<std::string, sim::EventId> replaced_at_;  // for the first time

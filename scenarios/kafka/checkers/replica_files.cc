@@ -29,8 +29,8 @@ std::optional<Offset> checkpointed(const CheckpointTexts& texts, const TrackedRe
   const auto file = texts.find(path_beside(replica, name));
   if (file == texts.end()) return std::nullopt;
   const std::string_view text = file->second;
-  auto head = '\n' + replica.name + ' ';  // lines are "topic partition offset"
-  head[head.rfind('-')] = ' ';
+  // Each line has a topic, a partition and an offset.
+  const auto head = format("\n{} {} ", replica.name.topic, replica.name.partition);
   const auto line = text.find(head);
   if (line == std::string_view::npos) return std::nullopt;
   std::int64_t offset = 0;

@@ -131,7 +131,7 @@ class ReplicaStepsAreValid : public scenario::StepChecker {
   // ---- roles and the ISR ----
 
   static void take(const PartitionHosted& hosted, const Step& step) {
-    auto& replica = step.broker.replica(hosted.partition.name());
+    auto& replica = step.broker.replica(hosted.partition.id());
     replica.hosted = &hosted.partition;
     step.broker.lag_time_max = hosted.lag_time_max;
     if (hosted.stores_topic_id && replica.end > Offset{})

@@ -16,7 +16,7 @@ using testing::Clauses;
 using testing::Witness;
 
 kafka::BatchAppended appended(int broker, std::int64_t offset, int epoch, std::uint32_t digest) {
-  return {.partition = "t-0",
+  return {.partition = {"t", 0},
           .broker = BrokerId(broker),
           .epoch = LeaderEpoch(epoch),
           .base_offset = Offset(offset),
@@ -24,16 +24,16 @@ kafka::BatchAppended appended(int broker, std::int64_t offset, int epoch, std::u
           .digest = digest};
 }
 kafka::HighWatermarkAdvanced leader_commits(std::int64_t offset) {
-  return {.partition = "t-0", .leader = BrokerId(1), .offset = Offset(offset)};
+  return {.partition = {"t", 0}, .leader = BrokerId(1), .offset = Offset(offset)};
 }
 kafka::FollowerHighWatermarkMoved follower_commits(std::int64_t offset) {
-  return {.partition = "t-0",
+  return {.partition = {"t", 0},
           .broker = BrokerId(2),
           .offset = Offset(offset),
           .log_end = Offset(offset)};
 }
 kafka::LogTruncated cut(std::int64_t to, std::int64_t watermark, bool is_leader = false) {
-  return {.partition = "t-0",
+  return {.partition = {"t", 0},
           .broker = BrokerId(2),
           .to = Offset(to),
           .high_watermark = Offset(watermark),
@@ -43,9 +43,9 @@ kafka::LogTruncated cut(std::int64_t to, std::int64_t watermark, bool is_leader 
 /// Broker 3, which has nothing, leads.
 void elect_uncleanly(Witness& witness) {
   witness.state(kafka::LeaderElected{
-      .partition = "t-0", .leader = BrokerId(3), .isr = {BrokerId(3)}, .unclean = true});
+      .partition = {"t", 0}, .leader = BrokerId(3), .isr = {BrokerId(3)}, .unclean = true});
   witness.state(
-      kafka::BecameLeader{.partition = "t-0", .leader = BrokerId(3), .epoch = LeaderEpoch(1)});
+      kafka::BecameLeader{.partition = {"t", 0}, .leader = BrokerId(3), .epoch = LeaderEpoch(1)});
 }
 
 TEST(ReplicasAgree, PassesEqualLogs) {
@@ -73,7 +73,7 @@ TEST(ReplicasAgree, ComparesOnlyWhatBothLogsStillHave) {  // K-INV-2
   const auto broken_where_the_leaders_log_begins_at = [](std::int64_t start) {
     Witness witness(replicas_agree());
     witness.state(appended(1, 0, 1, 11)).state(appended(1, 1, 1, 12)).state(leader_commits(2));
-    witness.state(kafka::LogStartMoved{.partition = "t-0",
+    witness.state(kafka::LogStartMoved{.partition = {"t", 0},
                                        .broker = BrokerId(1),
                                        .log_start = Offset(start),
                                        .high_watermark = Offset(2)});
@@ -90,8 +90,8 @@ TEST(ReplicasAgree, ComparesNothingThatTheLeaderHasRetired) {  // K-INV-2
   const auto broken_where_the_leaders_log_begins_at = [](std::int64_t start) {
     Witness witness(replicas_agree());
     witness.state(appended(2, 0, 1, 12)).state(appended(2, 1, 1, 13)).state(follower_commits(2));
-    witness.state(kafka::BecameLeader{.partition = "t-0", .leader = BrokerId(1)});
-    witness.state(kafka::LogStartMoved{.partition = "t-0",
+    witness.state(kafka::BecameLeader{.partition = {"t", 0}, .leader = BrokerId(1)});
+    witness.state(kafka::LogStartMoved{.partition = {"t", 0},
                                        .broker = BrokerId(1),
                                        .log_start = Offset(start),
                                        .high_watermark = Offset(2)});
@@ -112,10 +112,10 @@ TEST(ReplicasAgree, ExcusesAHoleThatAPowerLossMayHaveMade) {  // K-INV-11, K-REC
     for (const int offset : {0, 1, 2}) witness.state(appended(1, offset, 0, 11));
     witness.state(appended(2, 0, 0, 11));
     witness.state(kafka::LogFlushed{
-        .broker = BrokerId(1), .partition = "t-0", .recovery_point = Offset(durable)});
+        .broker = BrokerId(1), .partition = {"t", 0}, .recovery_point = Offset(durable)});
     witness.state(sim::NodeLostPower{.node = "broker-1"});
     witness.state(
-        kafka::LogLoaded{.broker = BrokerId(1), .partition = "t-0", .log_end = Offset(3)});
+        kafka::LogLoaded{.broker = BrokerId(1), .partition = {"t", 0}, .log_end = Offset(3)});
     witness.state(appended(2, 2, 0, 11)).end();
     return witness;
   };
@@ -154,7 +154,7 @@ TEST(ReplicasAgree, ExcusesACutThatAPowerLossUndid) {  // K-INV-17
     if (is_unclean) elect_uncleanly(witness);
     witness.state(cut(0, 1));
     witness.state(
-        kafka::LogLoaded{.broker = BrokerId(2), .partition = "t-0", .log_end = Offset(1)});
+        kafka::LogLoaded{.broker = BrokerId(2), .partition = {"t", 0}, .log_end = Offset(1)});
     return witness.state(cut(0, 1)).end().broken();
   };
 
@@ -171,7 +171,7 @@ TEST(ReplicasAgree, LetsACutTakeOffsetsThatCompactionHasEmptied) {  // K-INV-17,
     witness.state(leader_commits(4));
     if (is_compacted) {
       witness.state(kafka::LogCleaned{.broker = BrokerId(1),
-                                      .partition = "t-0",
+                                      .partition = {"t", 0},
                                       .end = Offset(3),
                                       .high_watermark = Offset(4),
                                       .removed = {{Offset(1), Offset(2)}}});
@@ -180,7 +180,7 @@ TEST(ReplicasAgree, LetsACutTakeOffsetsThatCompactionHasEmptied) {  // K-INV-17,
       for (int offset = 0; offset < 4; ++offset) witness.state(appended(2, offset, offset / 2, 11));
     }
     witness.state(
-        kafka::LogLoaded{.broker = BrokerId(2), .partition = "t-0", .log_end = Offset(3)});
+        kafka::LogLoaded{.broker = BrokerId(2), .partition = {"t", 0}, .log_end = Offset(3)});
     return witness.state(cut(2, 3)).end().broken();
   };
 
@@ -203,7 +203,7 @@ TEST(ReplicasAgree, BreaksWhereOffsetsAreNotDenseOrEpochsFall) {
 // what was there before.
 TEST(ReplicasAgree, LetsCompactionMakeLogsDiffer) {  // K-INV-2, K-INV-21
   const kafka::LogCleaned cleaned{.broker = BrokerId(1),
-                                  .partition = "t-0",
+                                  .partition = {"t", 0},
                                   .end = Offset(2),
                                   .high_watermark = Offset(3),
                                   .removed = {{Offset(0), Offset(0)}},
@@ -230,7 +230,7 @@ TEST(ReplicasAgree, LetsACopyHaveTheGapsOfACompactedLog) {
     witness.state(appended(2, 0, 0, 11));
     for (int offset = 0; offset < 3; ++offset) witness.state(appended(1, offset, 0, 11));
     witness.state(kafka::LogCleaned{.broker = BrokerId(1),
-                                    .partition = "t-0",
+                                    .partition = {"t", 0},
                                     .end = Offset(2),
                                     .high_watermark = Offset(3),
                                     .removed = std::move(removed)});
@@ -245,7 +245,7 @@ TEST(ReplicasAgree, BreaksWhereCompactionGoesBeyondWhatIsCommitted) {
   const auto broken_below = [](std::int64_t high_watermark) {
     return Witness(replicas_agree())
         .state(kafka::LogCleaned{.broker = BrokerId(1),
-                                 .partition = "t-0",
+                                 .partition = {"t", 0},
                                  .end = Offset(5),
                                  .high_watermark = Offset(high_watermark)})
         .broken();
@@ -282,7 +282,7 @@ TEST(ReplicasAgree, LetsAFollowerGoOnWhereItsLogWasCut) {  // K-INV-11
     Witness witness(replicas_agree());
     for (const int each : {0, 1, 2}) witness.state(appended(2, each, 0, 11));
     witness.state(
-        kafka::LogStartMoved{.partition = "t-0", .broker = BrokerId(3), .log_start = Offset(7)});
+        kafka::LogStartMoved{.partition = {"t", 0}, .broker = BrokerId(3), .log_start = Offset(7)});
     auto tail = cut(1, 0);
     tail.from = Offset(3);
     return witness.state(tail).state(appended(2, offset, 1, 12)).broken();
@@ -309,7 +309,7 @@ TEST(ReplicasAgree, LetsAFollowerCutOffWhatItsLeaderHasRetired) {
     witness.state(appended(1, 0, 0, 11)).state(appended(2, 0, 0, 11));
     witness.state(leader_commits(1)).state(follower_commits(1));
     witness.state(kafka::LogStartMoved{
-        .partition = "t-0", .broker = BrokerId(1), .log_start = Offset(start)});
+        .partition = {"t", 0}, .broker = BrokerId(1), .log_start = Offset(start)});
     auto all = cut(0, 1);
     all.from = Offset(1);
     return witness.state(all).broken();

@@ -28,7 +28,7 @@ constexpr ProducerId producer{5};
 
 /// One broker with one partition, or one client.
 struct Steps : scenario::testing::Witness {
-  explicit Steps(const scenario::CheckerFactory& checker, std::string log = "t-0")
+  explicit Steps(const scenario::CheckerFactory& checker, TopicPartition log = {"t", 0})
       : Witness(checker), partition(std::move(log)) {
     LeaderElected elected;
     BecameLeader leads;
@@ -74,7 +74,7 @@ struct Steps : scenario::testing::Witness {
     return broken();
   }
 
-  std::string partition;
+  TopicPartition partition;
   std::string name = "c";
   RequestEnvelope request;
   CorrelationId id{0};
@@ -95,7 +95,7 @@ ProduceRequest produce_of(std::int16_t epoch, int sequence, bool is_transactiona
 ProduceResponse produced_with(ErrorCode error) { return {.responses = {{"t", {{0, error}}}}}; }
 
 struct Coordinator : Steps {
-  Coordinator() : Steps(scenario::groups_follow_requests(1), "__consumer_offsets-0") {}
+  Coordinator() : Steps(scenario::groups_follow_requests(1), {"__consumer_offsets", 0}) {}
 
   Clauses form_group(bool is_replicated = true, int session_ms = 10'000) {
     const auto enter = [&](const char* to, int generation) {
@@ -165,8 +165,9 @@ TEST(GroupsFollowRequests, OffsetsAreThoseOfTheLog) {
 TEST(GroupsFollowRequests, APendingCommitBlocksExpiry) {
   Coordinator group;
   group.take(OffsetCommitRequest{.group_id = "g", .topics = {{"t", {{0}}}}});
-  EXPECT_EQ(group.state(OffsetExpired{"g", {}, "t-1", {}, "Empty"}).broken(), Clauses{});
-  EXPECT_EQ(group.state(OffsetExpired{"g", {}, "t-0", {}, "Empty"}).broken(), Clauses{"K-OFS-7"});
+  EXPECT_EQ(group.state(OffsetExpired{"g", {}, {"t", 1}, {}, "Empty"}).broken(), Clauses{});
+  EXPECT_EQ(group.state(OffsetExpired{"g", {}, {"t", 0}, {}, "Empty"}).broken(),
+            Clauses{"K-OFS-7"});
 }
 
 TEST(GroupsFollowRequests, AKip848HeartbeatNeedsItsEpochAndAReplicatedState) {
@@ -187,7 +188,7 @@ TEST(GroupsFollowRequests, AKip848HeartbeatNeedsItsEpochAndAReplicatedState) {
 /// It starts at time 0, with a timeout of 100 ms.
 struct OngoingTransaction : Steps {
   OngoingTransaction()
-      : Steps(scenario::transactions_follow_requests(1h), "__transaction_state-0") {
+      : Steps(scenario::transactions_follow_requests(1h), {"__transaction_state", 0}) {
     take(InitProducerIdRequest{"x", 100});
     enter(TransactionPhase::empty, 0, 0);
     answer(InitProducerIdResponse{.producer_id = producer, .producer_epoch = ProducerEpoch(0)});
@@ -255,8 +256,8 @@ TEST(LeadersFenceProducers, OnlyAGapIsOutOfOrder) {
     Steps leader(scenario::leaders_fence_producers(true, 24h));
     leader.append(numbered_batch(0, 0, false));
     leader.take(produce_of(0, sequence));
-    leader.state(
-        ProduceRefused{.partition = "t-0", .broker = {}, .error = "OUT_OF_ORDER_SEQUENCE_NUMBER"});
+    leader.state(ProduceRefused{
+        .partition = {"t", 0}, .broker = {}, .error = "OUT_OF_ORDER_SEQUENCE_NUMBER"});
     return leader.answer(produced_with(ErrorCode::out_of_order_sequence_number));
   };
   EXPECT_EQ(refuse(0), Clauses{"K-LOG-41"});

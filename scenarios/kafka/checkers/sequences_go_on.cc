@@ -33,8 +33,8 @@ class SequencesGoOn : public SelectiveChecker {
     history_.on_fact(event);
     const auto* appended = event.as<kafka::BatchAppended>();
     if (appended == nullptr) return doomed_.on_fact(event);
-    if (appended->base_sequence < 0 || appended->partition.starts_with(kafka::offsets_topic) ||
-        doomed_.ever_had(topic_part(appended->partition)))
+    if (appended->base_sequence < 0 || appended->partition.topic == kafka::offsets_topic ||
+        doomed_.ever_had(appended->partition.topic))
       return;
     auto& batches = batches_.of(appended->partition, appended->broker, appended->producer_id);
     drop_what_is_gone(*appended, batches);
@@ -99,7 +99,7 @@ class SequencesGoOn : public SelectiveChecker {
           {"K-INV-42",
            Harm::loss,
            Phrase("{}: a producer's sequence numbers have a gap", fact.partition),
-           {report::topic_scope(topic_of(fact.partition))}},
+           {report::topic_scope(fact.partition.topic)}},
           excuse->grant());
     }
     const bool is_gap = fact.producer_epoch >= last.epoch && fact.base_sequence > expected;
@@ -114,7 +114,8 @@ class SequencesGoOn : public SelectiveChecker {
   Duration expiration_;
   sim::SharedView<CleanHistory> history_;
   DoomedTopics doomed_;
-  CachedMap<std::tuple<std::string, kafka::BrokerId, kafka::ProducerId>, std::deque<Numbered>>
+  CachedMap<std::tuple<kafka::TopicPartition, kafka::BrokerId, kafka::ProducerId>,
+            std::deque<Numbered>>
       batches_;
   std::int64_t judged_ = 0;
 };

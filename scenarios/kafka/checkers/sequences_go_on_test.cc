@@ -14,7 +14,7 @@ using testing::Witness;
 /// Two records of producer 5.
 kafka::BatchAppended numbered(int offset, int sequence, std::int16_t epoch = 1,
                               bool as_leader = true) {
-  return {.partition = "t-0",
+  return {.partition = {"t", 0},
           .broker = kafka::BrokerId(1),
           .as_leader = as_leader,
           .base_offset = kafka::Offset(offset),
@@ -47,7 +47,7 @@ TEST(SequencesGoOn, ForANewLeaderKnowsWhatItHasCopied) {  // K-INV-19
 
 TEST(SequencesGoOn, FromWhatIsLeftOfALogThatWasCut) {  // K-INV-19, K-LOG-48
   const kafka::LogTruncated cut{
-      .partition = "t-0", .broker = kafka::BrokerId(1), .to = kafka::Offset(2)};
+      .partition = {"t", 0}, .broker = kafka::BrokerId(1), .to = kafka::Offset(2)};
 
   EXPECT_EQ(broken_after_two_copies(cut, numbered(2, 2)), Clauses{});
   EXPECT_EQ(broken_after_two_copies(cut, numbered(2, 4)), Clauses{"K-INV-42"});
@@ -55,7 +55,7 @@ TEST(SequencesGoOn, FromWhatIsLeftOfALogThatWasCut) {  // K-INV-19, K-LOG-48
 
 TEST(SequencesGoOn, AnyhowWhereRetentionTookTheLastBatch) {  // K-LOG-43
   const kafka::LogStartMoved retired{
-      .partition = "t-0", .broker = kafka::BrokerId(1), .log_start = kafka::Offset(4)};
+      .partition = {"t", 0}, .broker = kafka::BrokerId(1), .log_start = kafka::Offset(4)};
 
   EXPECT_EQ(broken_after_two_copies(retired, numbered(4, 9)), Clauses{});
 }

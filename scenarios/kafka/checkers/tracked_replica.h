@@ -30,7 +30,7 @@ struct TrackedReplica {
   };
   enum class Role : std::uint8_t { none, leader, follower };
 
-  std::string name;
+  kafka::TopicPartition name;
   BrokerId broker;
   std::string folder;                 // empty while it has no log
   const Partition* hosted = nullptr;  // only to ask for min.insync.replicas
@@ -77,7 +77,7 @@ struct TrackedReplica {
 /// One life of a broker's process.
 class TrackedBroker {
  public:
-  TrackedReplica& replica(const std::string& name) {
+  TrackedReplica& replica(const kafka::TopicPartition& name) {
     auto& known = replicas[name];
     if (known.name.empty()) known.name = name;
     known.broker = id;
@@ -85,12 +85,12 @@ class TrackedBroker {
   }
   TrackedReplica& replica(const std::string& topic, std::int32_t index) {
     auto*& known = by_index_.of(topic, index);
-    if (known == nullptr) known = &replica(format("{}-{}", topic, index));
+    if (known == nullptr) known = &replica({topic, index});
     return *known;
   }
 
   BrokerId id;
-  CachedMap<std::string, TrackedReplica> replicas;  // never erased
+  CachedMap<kafka::TopicPartition, TrackedReplica> replicas;  // never erased
   Duration lag_time_max{};
   std::map<std::string, sim::EventId> failed_directories;
   // The highest that it has accepted, and since when.

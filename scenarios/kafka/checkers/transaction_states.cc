@@ -61,11 +61,11 @@ class TransactionStatesAreStored : public SelectiveChecker {
     std::string id{};
     std::string phase{};
   };
-  using Replica = std::pair<std::string, kafka::BrokerId>;
+  using Replica = std::pair<kafka::TopicPartition, kafka::BrokerId>;
 
   void note_batch(const kafka::BatchAppended& fact) {
     const Replica replica{fact.partition, fact.broker};
-    if (!is_partition_of(fact.partition, kafka::transactions_topic)) {
+    if (fact.partition.topic != kafka::transactions_topic) {
       // Only markers and transactional offsets have a producer and no sequence number.
       if (fact.producer_id == kafka::no_producer_id || fact.base_sequence >= 0) return;
       const auto header = kafka::wire::read_header(fact.bytes);
@@ -122,8 +122,7 @@ class TransactionStatesAreStored : public SelectiveChecker {
         prepared.coordinator_epoch != fact.coordinator_epoch)
       return;
     for (const auto& partition : std::exchange(prepared.partitions, {})) {
-      if (deleted_.contains(partition.topic) ||
-          marked_[prepared.producer_id].contains(to_string(partition)))
+      if (deleted_.contains(partition.topic) || marked_[prepared.producer_id].contains(partition))
         continue;
       return findings.violation(
           "K-INV-50", Phrase("transaction {} is {}, but its marker in {} is not replicated",
@@ -137,7 +136,8 @@ class TransactionStatesAreStored : public SelectiveChecker {
   std::map<std::pair<std::string, kafka::BrokerId>, std::set<std::string>> replicated_;
   std::map<std::pair<std::string, kafka::BrokerId>, kafka::LeaderEpoch> terms_;
   std::map<std::string, kafka::TransactionStateChanged> prepared_;
-  std::map<kafka::ProducerId, std::set<std::string>> marked_;  // since its last completion
+  std::map<kafka::ProducerId, std::set<kafka::TopicPartition>>
+      marked_;  // since its last completion
   std::set<std::string> deleted_;
   std::int64_t checked_ = 0;
 };

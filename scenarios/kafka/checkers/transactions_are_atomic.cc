@@ -30,7 +30,7 @@ class DeposedCoordinators {
     event.subscribe_to<kafka::BecameLeader, kafka::BecameFollower, sim::NodeCrashed,
                        sim::NodeLostPower, sim::NodeExited>();
     if (const auto* leads = event.as<kafka::BecameLeader>()) {
-      if (is_partition_of(leads->partition, kafka::transactions_topic))
+      if (leads->partition.topic == kafka::transactions_topic)
         leaders_[leads->partition][std::string(event.node_name)] = leads->epoch;
     } else if (const auto* follows = event.as<kafka::BecameFollower>()) {
       step_down(std::string(event.node_name), follows->partition, event.id);
@@ -59,7 +59,7 @@ class DeposedCoordinators {
   }
 
   /// An empty partition means all.
-  void step_down(const std::string& node, const std::string& partition, sim::EventId id) {
+  void step_down(const std::string& node, const kafka::TopicPartition& partition, sim::EventId id) {
     for (auto& [name, leaders] : leaders_) {
       if (!partition.empty() && name != partition) continue;
       if (is_deposed(node, leaders)) served_until_[node] = id;
@@ -67,7 +67,7 @@ class DeposedCoordinators {
     }
   }
 
-  std::map<std::string, Leaders> leaders_;
+  std::map<kafka::TopicPartition, Leaders> leaders_;
   std::map<std::string, sim::EventId> served_until_;
 };
 
@@ -175,7 +175,7 @@ class TransactionsAreAtomic : public Checker {
       std::vector<std::string> scopes;
       scopes.reserve(transaction.partitions.size());
       for (const auto& partition : transaction.partitions)
-        scopes.push_back(report::topic_scope(topic_of(partition)));
+        scopes.push_back(report::topic_scope(partition.topic));
       findings.breach({clause,
                        harm,
                        Phrase("a transaction of {} {}", transaction.client, what),
@@ -220,7 +220,7 @@ class TransactionsAreAtomic : public Checker {
   // What K-API-1h has a consumer filter.
   void judge_read(const kafka::client::RecordDelivered& fact, Findings& findings) {
     ++reads_;
-    const auto partition = to_string(fact.partition);
+    const auto partition = fact.partition;
     const auto open = log().first_open(partition);
     const bool is_aborted =
         log().visibility(partition, fact.offset) == TransactionLog::Visibility::aborted;
@@ -282,7 +282,7 @@ class TransactionsAreAtomic : public Checker {
   std::map<std::string, Claims> claims_;
   std::map<sim::EventId, sim::EventId> failed_sends_;  // by transaction
   std::set<sim::EventId> judged_;
-  std::map<std::pair<kafka::ProducerId, kafka::ProducerEpoch>, std::set<std::string>>
+  std::map<std::pair<kafka::ProducerId, kafka::ProducerEpoch>, std::set<kafka::TopicPartition>>
       written_under_v2_;  // partitions
   std::set<kafka::ErrorCode> injected_;
   std::int64_t reads_ = 0;

@@ -72,20 +72,20 @@ class TransactionsFollowRequests : public StepChecker {
     }
   };
   struct Entry {
-    std::string partition;
+    kafka::TopicPartition partition;
     std::optional<State> stored;  // the last record
     std::optional<State> state;   // in effect
     bool may_be_gone = true;      // a tombstone takes effect without a trace event
   };
   struct Broker {
-    std::map<std::string, std::string> folders;
+    std::map<kafka::TopicPartition, std::string> folders;
     std::map<std::string, Entry> ids;
     std::map<const sim::Payload*, Request> open;
     bool is_known = true;
   };
 
-  static bool is_own(const std::string& partition) {
-    return is_partition_of(partition, kafka::transactions_topic);
+  static bool is_own(const kafka::TopicPartition& partition) {
+    return partition.topic == kafka::transactions_topic;
   }
   static bool is_idle(const State& state) {
     return state.phase != Phase::ongoing && !state.is_preparing();

@@ -2,11 +2,13 @@
 // modelled brokers, or that of real ones from outside.
 #pragma once
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <span>
 #include <string>
 
+#include "models/protocol/ids.h"
 #include "models/protocol/internal_topics.h"
 #include "scenarios/common/outcome.h"
 #include "scenarios/kafka/ledger/partition_records.h"
@@ -31,12 +33,11 @@ enum class Fate : std::uint8_t {
 /// How long a record that was sent with acks=0 may take to reach its broker. Chosen.
 inline constexpr Duration time_in_flight = 1s;
 
-/// "__consumer_offsets-7". `partitions` is a map with the names of all partitions as keys.
-std::string offsets_partition_of(const std::string& group, const auto& partitions) {
+/// `partitions` is a map with all partitions of the cluster as its keys.
+kafka::TopicPartition offsets_partition_of(const std::string& group, const auto& partitions) {
   std::int32_t size = 0;
-  for (const auto& each : partitions) size += each.first.starts_with(kafka::offsets_topic) ? 1 : 0;
-  return format("{}-{}", kafka::offsets_topic,
-                size == 0 ? 0 : kafka::partition_of_group(group, size));
+  for (const auto& each : partitions) size += each.first.topic == kafka::offsets_topic ? 1 : 0;
+  return kafka::offsets_partition(group, std::max(size, 1));
 }
 
 /// When a record was appended. An earlier loss took neither the record nor a commit of its offset.
@@ -81,13 +82,15 @@ class BrokerView {
   /// Why the transaction may not be atomic.
   virtual Grant why_torn(const Transaction& transaction) const = 0;
   /// Why the partition may have lost any record, or one at that offset or above.
-  virtual Loss loss_in(const std::string& partition, std::optional<std::int64_t> from) const = 0;
+  virtual Loss loss_in(const kafka::TopicPartition& partition,
+                       std::optional<std::int64_t> from) const = 0;
   /// Why it may have lost records after that time.
-  virtual Loss loss_since(const std::string& partition, AppendTime since) const = 0;
+  virtual Loss loss_since(const kafka::TopicPartition& partition, AppendTime since) const = 0;
   /// The same for the partition of __consumer_offsets that has the group's commits.
   virtual Loss loss_of_offsets(const std::string& group, AppendTime since) const = 0;
   /// Whether the log start offset may be above `offset`.
-  virtual bool may_start_beyond(const std::string& partition, std::int64_t offset) const = 0;
+  virtual bool may_start_beyond(const kafka::TopicPartition& partition,
+                                std::int64_t offset) const = 0;
 };
 
 }  // namespace logquake::scenario::ledger

@@ -62,7 +62,7 @@ class LogSearch {
     auto* node = simulation.find_node(broker_node(broker));
     if (node == nullptr) return false;
     const auto& records = *records_;
-    const auto folder = "/" + records.name + "/";
+    const auto folder = format("/{}/", records.name);
     // A segment may hold records below the log start offset, which no client can read.
     const auto start = history_->logs().find(records.name, broker)->start.value();
     const auto find_records = [&](const auto& view) {
@@ -188,14 +188,15 @@ Outcome ModelledBrokers::why_unstored(const PartitionRecords& /*records*/, const
           send.fact};
 }
 
-BrokerView::Loss ModelledBrokers::loss_in(const std::string& partition,
+BrokerView::Loss ModelledBrokers::loss_in(const kafka::TopicPartition& partition,
                                           std::optional<std::int64_t> from) const {
   const auto* loss =
       from ? history_->excuse_from(partition, kafka::Offset(*from)) : history_->excuse(partition);
   return loss == nullptr ? Loss() : *loss;
 }
 
-BrokerView::Loss ModelledBrokers::loss_since(const std::string& partition, AppendTime since) const {
+BrokerView::Loss ModelledBrokers::loss_since(const kafka::TopicPartition& partition,
+                                             AppendTime since) const {
   const auto* loss = history_->excuse_since(partition, since.fact);
   return loss == nullptr ? Loss() : *loss;
 }
@@ -205,7 +206,8 @@ BrokerView::Loss ModelledBrokers::loss_of_offsets(const std::string& group,
   return loss_since(offsets_partition_of(group, history_->logs().partitions()), since);
 }
 
-bool ModelledBrokers::may_start_beyond(const std::string& partition, std::int64_t offset) const {
+bool ModelledBrokers::may_start_beyond(const kafka::TopicPartition& partition,
+                                       std::int64_t offset) const {
   const auto logs = history_->logs().partitions().find(partition);
   return logs == history_->logs().partitions().end() ||
          logs->second.start_beyond(kafka::Offset(offset));

@@ -1,6 +1,7 @@
 // The view of modelled brokers: their segment files, and the trace events of every replica.
 #pragma once
 
+#include "models/protocol/ids.h"
 #include "scenarios/kafka/ledger/broker_view.h"
 #include "sim/trace/shared_view.h"
 
@@ -28,10 +29,11 @@ class ModelledBrokers : public BrokerView {
                          const StoredRecord& record) const override;
   Outcome why_unstored(const PartitionRecords& records, const UnstoredSend& send,
                        Instant now) const override;
-  Loss loss_in(const std::string& partition, std::optional<std::int64_t> from) const override;
-  Loss loss_since(const std::string& partition, AppendTime since) const override;
+  Loss loss_in(const kafka::TopicPartition& partition,
+               std::optional<std::int64_t> from) const override;
+  Loss loss_since(const kafka::TopicPartition& partition, AppendTime since) const override;
   Loss loss_of_offsets(const std::string& group, AppendTime since) const override;
-  bool may_start_beyond(const std::string& partition, std::int64_t offset) const override;
+  bool may_start_beyond(const kafka::TopicPartition& partition, std::int64_t offset) const override;
 
  private:
   const sim::SharedView<CleanHistory>& history_;

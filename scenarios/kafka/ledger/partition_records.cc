@@ -17,8 +17,8 @@ const kafka::Record& RecordContents::of(const StoredRecord& record) {
       ->record;
 }
 
-PartitionRecords::PartitionRecords(std::size_t number, std::string partition)
-    : id(number), name(std::move(partition)), topic(topic_of(name)) {}
+PartitionRecords::PartitionRecords(std::size_t number, kafka::TopicPartition partition)
+    : id(number), name(std::move(partition)), topic(name.topic) {}
 
 void PartitionRecords::append(const kafka::BatchAppended& fact, const sim::TraceEvent& event,
                               bool keeps_content) {

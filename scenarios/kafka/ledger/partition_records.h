@@ -12,6 +12,7 @@
 
 #include "models/broker/storage_facts.h"
 #include "models/client/facts.h"
+#include "models/protocol/ids.h"
 #include "models/protocol/wire/record_batch.h"
 #include "scenarios/kafka/views/transaction_log.h"
 #include "sim/base/phrase.h"
@@ -71,7 +72,7 @@ struct UnstoredSend {
 
 class PartitionRecords {
  public:
-  PartitionRecords(std::size_t number, std::string partition);
+  PartitionRecords(std::size_t number, kafka::TopicPartition partition);
 
   void append(const kafka::BatchAppended& fact, const sim::TraceEvent& event, bool keeps_content);
   void acknowledge(const kafka::client::RecordAcknowledged& fact, const sim::TraceEvent& event,
@@ -100,7 +101,7 @@ class PartitionRecords {
   RecordNumber latest_at(std::int64_t offset) const;
 
   std::size_t id;  // a topic that is deleted and created again has new partitions
-  std::string name;
+  kafka::TopicPartition name;
   std::string topic;
 
   std::int64_t acknowledged = 0;

@@ -11,7 +11,7 @@ namespace {
 std::int64_t acknowledged_by_the_last_answer_to(
     kafka::ProducerId producer, const std::vector<std::int32_t>& offsets = {0, 1, 2},
     const std::vector<std::int32_t>& epochs = {0, 0, 0}) {
-  PartitionRecords records(0, "orders-0");
+  PartitionRecords records(0, {"orders", 0});
   auto epoch = epochs.begin();
   for (const auto offset : offsets) {
     kafka::wire::RecordBatch batch;

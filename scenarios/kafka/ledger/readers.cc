@@ -53,11 +53,10 @@ void Readers::on_fact(const sim::TraceEvent& event) {
 
 void Readers::end_transaction(const TransactionLog::Transaction& transaction, bool is_committed) {
   for (const auto& each : transaction.offsets)
-    visit(each.group, to_string(each.partition),
-          [&](TopicReader& reader, const PartitionRecords& records) {
-            is_committed ? reader.commit_transaction(records, transaction)
-                         : reader.abort_transaction(records, transaction.began);
-          });
+    visit(each.group, each.partition, [&](TopicReader& reader, const PartitionRecords& records) {
+      is_committed ? reader.commit_transaction(records, transaction)
+                   : reader.abort_transaction(records, transaction.began);
+    });
 }
 
 inline void Readers::read_fact(const sim::TraceEvent& event) {
@@ -72,18 +71,16 @@ inline void Readers::read_fact(const sim::TraceEvent& event) {
   using Records = const PartitionRecords&;
   if (const auto* delivered = event.as<kafka::client::RecordDelivered>()) {
     if (delivered->group.empty()) return;
-    visit(delivered->group, to_string(delivered->partition),
-          [&](TopicReader& reader, Records records) {
-            reader.fetch(records, *delivered);
-            if (instant_.contains(event.node_name))
-              reader.process(records, delivered->offset.value());
-          });
+    visit(delivered->group, delivered->partition, [&](TopicReader& reader, Records records) {
+      reader.fetch(records, *delivered);
+      if (instant_.contains(event.node_name)) reader.process(records, delivered->offset.value());
+    });
   } else if (const auto* processed = event.as<RecordProcessed>()) {
     visit(processed->group, processed->partition, [&](TopicReader& reader, Records records) {
       reader.process(records, processed->offset.value());
     });
   } else if (const auto* set = event.as<kafka::client::PositionSet>()) {
-    visit(set->group, to_string(set->partition), [&](TopicReader& reader, Records records) {
+    visit(set->group, set->partition, [&](TopicReader& reader, Records records) {
       reader.set_position(records, *set, event.id);
     });
   } else if (const auto* committed = event.as<kafka::OffsetCommitted>()) {
@@ -94,7 +91,7 @@ inline void Readers::read_fact(const sim::TraceEvent& event) {
     if (const auto* records = topics_.partition(committed->partition))
       other_commits_[committed->group][records->id] = committed->offset.value();
   } else if (const auto* sent = event.as<kafka::client::TransactionOffsetSent>()) {
-    visit(sent->group, to_string(sent->partition), [&](TopicReader& reader, Records records) {
+    visit(sent->group, sent->partition, [&](TopicReader& reader, Records records) {
       reader.add_to_transaction(records, sent->offset.value(),
                                 topics_.brokers().transaction_of(sent->session)->began);
     });
@@ -112,21 +109,20 @@ inline void Readers::read_fact(const sim::TraceEvent& event) {
 void Readers::read_member_fact(const sim::TraceEvent& event) {
   using Records = const PartitionRecords&;
   if (const auto* answered = event.as<kafka::client::OffsetCommitted>()) {
-    visit(answered->group, to_string(answered->partition),
-          [&](TopicReader& reader, Records records) {
-            reader.acknowledge_commit(records, answered->offset.value());
-          });
+    visit(answered->group, answered->partition, [&](TopicReader& reader, Records records) {
+      reader.acknowledge_commit(records, answered->offset.value());
+    });
   } else if (const auto* failed = event.as<kafka::client::OffsetCommitFailed>()) {
-    visit(failed->group, to_string(failed->partition), [&](TopicReader& reader, Records records) {
+    visit(failed->group, failed->partition, [&](TopicReader& reader, Records records) {
       reader.fail_commit(records, failed->offset.value());
     });
   } else if (const auto* assigned = event.as<kafka::client::PartitionsAssigned>()) {
     for (const auto& partition : assigned->partitions)
-      visit(assigned->group, to_string(partition),
+      visit(assigned->group, partition,
             [&](TopicReader& reader, Records records) { reader.assign(records, *assigned); });
   } else if (const auto* revoked = event.as<kafka::client::PartitionsRevoked>()) {
     for (const auto& partition : revoked->partitions)
-      visit(revoked->group, to_string(partition),
+      visit(revoked->group, partition,
             [&](TopicReader& reader, Records records) { reader.revoke(records, *revoked); });
   } else if (const auto* exceeded = event.as<kafka::client::PollIntervalExceeded>()) {
     if (!by_group_.contains(exceeded->group)) return;

@@ -6,6 +6,7 @@
 #include <set>
 #include <string>
 
+#include "models/protocol/ids.h"
 #include "scenarios/kafka/ledger/topic_reader.h"
 #include "sim/base/cached_map.h"
 #include "sim/trace/kind_filter.h"
@@ -26,7 +27,7 @@ class Readers {
 
   /// Calls `visit(reader, records)` for the group's readers of the partition.
   template <class Visit>
-  void visit(const std::string& group, const std::string& partition, Visit visit) {
+  void visit(const std::string& group, const kafka::TopicPartition& partition, Visit visit) {
     const auto readers = by_group_.find(group);
     const auto* records = readers == by_group_.end() ? nullptr : topics_.partition(partition);
     if (records == nullptr) return;

@@ -26,10 +26,10 @@ Topics::Topics(std::set<std::string> internal, bool keeps_content)
 
 void Topics::leave_out(const std::string& topic) { internal_.insert(topic); }
 
-PartitionRecords* Topics::partition(const std::string& name) {
-  if (name.starts_with("__")) return nullptr;
+PartitionRecords* Topics::partition(const kafka::TopicPartition& name) {
+  if (name.topic.starts_with("__")) return nullptr;
   const auto [known, is_new] = current_.try_emplace(name, nullptr);
-  if (is_new && !internal_.contains(topic_of(name))) {
+  if (is_new && !internal_.contains(name.topic)) {
     known->second = &partitions_.emplace_back(partitions_.size(), name);
     known->second->producer_expiry = producer_expiry_;
     known->second->created = now_;
@@ -78,7 +78,7 @@ inline void Topics::read_fact(const sim::TraceEvent& event) {
     note_early_expiry(*deleted);
   } else if (const auto* acknowledged = event.as<kafka::client::RecordAcknowledged>()) {
     const auto sent = sends_.acknowledge(*acknowledged, event.at);
-    if (auto* records = partition(to_string(acknowledged->partition)))
+    if (auto* records = partition(acknowledged->partition))
       records->acknowledge(*acknowledged, event, sent);
   } else if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
     auto* records = partition(advanced->partition);
@@ -94,7 +94,7 @@ inline void Topics::read_fact(const sim::TraceEvent& event) {
     if (auto* records = partition(outside->partition))
       records->acknowledge_batch(outside->offset.value(), records->last_acks);
   } else if (const auto* retried = event.as<kafka::client::BatchRetried>()) {
-    auto* records = partition(to_string(retried->partition));
+    auto* records = partition(retried->partition);
     if (records == nullptr) return;
     records->has_retries = true;
     records->retries.insert(event.at);
@@ -168,7 +168,7 @@ void Topics::note_elections(const kafka::kraft::MetadataChanged& fact) {
         kafka::kraft::has(before->second.isr, after.leader) ||
         kafka::kraft::has(before->second.elr, after.leader))
       continue;
-    if (auto* records = partition(to_string(id))) records->survives_power_loss = false;
+    if (auto* records = partition(id)) records->survives_power_loss = false;
   }
 }
 
@@ -215,7 +215,7 @@ void Topics::before_removal(const sim::TraceEvent& event) {
   }
 }
 
-void Topics::mark(const std::string& name, kafka::BrokerId broker, std::int64_t from,
+void Topics::mark(const kafka::TopicPartition& name, kafka::BrokerId broker, std::int64_t from,
                   std::int64_t to, bool StoredRecord::*flag) {
   auto* records = partition(name);
   const auto* log = history_->logs().find(name, broker);

@@ -8,6 +8,7 @@
 
 #include "models/broker/storage_facts.h"
 #include "models/kraft/facts.h"
+#include "models/protocol/ids.h"
 #include "scenarios/kafka/ledger/modelled_brokers.h"
 #include "scenarios/kafka/ledger/partition_records.h"
 #include "scenarios/kafka/ledger/send_times.h"
@@ -37,7 +38,7 @@ class Topics {
   void use_eligible_leaders() { has_eligible_leaders_ = true; }
 
   /// Null for an internal topic.
-  PartitionRecords* partition(const std::string& name);
+  PartitionRecords* partition(const kafka::TopicPartition& name);
   std::deque<PartitionRecords>& partitions() { return partitions_; }
   const std::deque<PartitionRecords>& partitions() const { return partitions_; }
   bool has_topic(const std::string& topic) const;
@@ -56,8 +57,8 @@ class Topics {
   /// Sees the replicas' logs as they are before retention or compaction takes records.
   void note_early_expiry(const kafka::SegmentDeleted& deleted);
   void before_removal(const sim::TraceEvent& event);
-  void mark(const std::string& name, kafka::BrokerId broker, std::int64_t from, std::int64_t to,
-            bool StoredRecord::*flag);
+  void mark(const kafka::TopicPartition& name, kafka::BrokerId broker, std::int64_t from,
+            std::int64_t to, bool StoredRecord::*flag);
   void note_elections(const kafka::kraft::MetadataChanged& fact);
   void note_fault(const sim::FaultStruck& fault);
   void end_process(const std::string& node);
@@ -65,7 +66,7 @@ class Topics {
   std::set<std::string> internal_;
   bool keeps_content_;
   std::deque<PartitionRecords> partitions_;  // by id
-  CachedMap<std::string, PartitionRecords*, std::less<>> current_;
+  CachedMap<kafka::TopicPartition, PartitionRecords*> current_;
   std::set<std::string> once_deleted_;
   SendTimes sends_;
   Duration producer_expiry_{};

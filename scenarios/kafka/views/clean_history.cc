@@ -61,7 +61,8 @@ inline void CleanHistory::read_fact(const sim::TraceEvent& event) {
   }
 }
 
-const CleanHistory::Excuse* CleanHistory::excuse(const std::string& partition, kafka::Offset offset,
+const CleanHistory::Excuse* CleanHistory::excuse(const kafka::TopicPartition& partition,
+                                                 kafka::Offset offset,
                                                  kafka::LeaderEpoch epoch) const {
   const auto found = partitions_.find(partition);
   if (found == partitions_.end()) return nullptr;
@@ -78,12 +79,12 @@ const CleanHistory::Excuse* CleanHistory::excuse(const std::string& partition, k
   return nullptr;
 }
 
-const CleanHistory::Excuse* CleanHistory::excuse(const std::string& partition) const {
+const CleanHistory::Excuse* CleanHistory::excuse(const kafka::TopicPartition& partition) const {
   const auto found = partitions_.find(partition);
   return found == partitions_.end() ? nullptr : found->second.latest.get();
 }
 
-const CleanHistory::Excuse* CleanHistory::excuse_from(const std::string& partition,
+const CleanHistory::Excuse* CleanHistory::excuse_from(const kafka::TopicPartition& partition,
                                                       kafka::Offset offset) const {
   const auto found = partitions_.find(partition);
   if (found == partitions_.end()) return nullptr;
@@ -94,14 +95,14 @@ const CleanHistory::Excuse* CleanHistory::excuse_from(const std::string& partiti
   return nullptr;
 }
 
-const CleanHistory::Excuse* CleanHistory::excuse_since(const std::string& partition,
+const CleanHistory::Excuse* CleanHistory::excuse_since(const kafka::TopicPartition& partition,
                                                        sim::EventId fact) const {
   const auto found = partitions_.find(partition);
   if (found == partitions_.end() || found->second.lost_at < fact) return nullptr;
   return found->second.latest.get();
 }
 
-const CleanHistory::Excuse* CleanHistory::excuse_of_hole(const std::string& partition,
+const CleanHistory::Excuse* CleanHistory::excuse_of_hole(const kafka::TopicPartition& partition,
                                                          kafka::Offset from,
                                                          kafka::Offset to) const {
   const auto found = partitions_.find(partition);
@@ -121,7 +122,7 @@ const CleanHistory::Excuse* CleanHistory::excuse_of_hole(const std::string& part
   return nullptr;
 }
 
-CleanHistory::Tear CleanHistory::tear(const std::string& partition) const {
+CleanHistory::Tear CleanHistory::tear(const kafka::TopicPartition& partition) const {
   const auto found = partitions_.find(partition);
   return found == partitions_.end() ? Tear{} : Tear{found->second.torn_at, found->second.torn};
 }
@@ -356,7 +357,7 @@ void CleanHistory::Partition::lose(kafka::LeaderEpoch epoch, kafka::Offset base,
 Grant CleanHistory::loss_under(const TransactionLog::Transaction& transaction) const {
   for (const auto& [name, partition] : partitions_) {
     if (partition.latest &&
-        (transaction.partitions.contains(name) || is_partition_of(name, kafka::transactions_topic)))
+        (transaction.partitions.contains(name) || name.topic == kafka::transactions_topic))
       return {partition.latest->entry,
               Phrase("{} has lost records: {}", name, partition.latest->why)};
   }

@@ -11,6 +11,7 @@
 
 #include "harness/scenario/excuse.h"
 #include "models/broker/facts.h"
+#include "models/protocol/ids.h"
 #include "scenarios/common/disk_damage.h"
 #include "scenarios/kafka/views/replica_logs.h"
 #include "scenarios/kafka/views/transaction_log.h"
@@ -53,21 +54,21 @@ class CleanHistory {
 
   /// Why the record that stood at `offset`, in a batch of `epoch`, may be gone; null where nothing
   /// excuses it.
-  const Excuse* excuse(const std::string& partition, kafka::Offset offset,
+  const Excuse* excuse(const kafka::TopicPartition& partition, kafka::Offset offset,
                        kafka::LeaderEpoch epoch) const;
   /// The latest reason for which anything of the partition may be gone; null while its history is
   /// clean. Only for a log in which every record counts, such as Connect's config topic.
-  const Excuse* excuse(const std::string& partition) const;
+  const Excuse* excuse(const kafka::TopicPartition& partition) const;
   /// Why the partition may have lost a record at `offset` or above, so that a position or an offset
   /// up to there may belong to a log that is gone; null where it has not.
-  const Excuse* excuse_from(const std::string& partition, kafka::Offset offset) const;
+  const Excuse* excuse_from(const kafka::TopicPartition& partition, kafka::Offset offset) const;
   /// Why the partition may have lost records after that fact; null where it has not.
-  const Excuse* excuse_since(const std::string& partition, sim::EventId fact) const;
+  const Excuse* excuse_since(const kafka::TopicPartition& partition, sim::EventId fact) const;
   /// Why some replica's log may go on at `to` and have nothing from `from` on; null where nothing
   /// excuses it.
-  const Excuse* excuse_of_hole(const std::string& partition, kafka::Offset from,
+  const Excuse* excuse_of_hole(const kafka::TopicPartition& partition, kafka::Offset from,
                                kafka::Offset to) const;
-  Tear tear(const std::string& partition) const;
+  Tear tear(const kafka::TopicPartition& partition) const;
   /// Whether the batch that was appended last is the first of its producer in that log.
   bool was_producer_new() const { return was_producer_new_; }
   /// Those of the broker that began to lead last.
@@ -146,7 +147,7 @@ class CleanHistory {
   void lead_uncleanly(Partition& partition, const kafka::BecameLeader& fact) const;
   void lose(const std::string& node, bool Replica::*what);
 
-  CachedMap<std::string, Partition> partitions_;
+  CachedMap<kafka::TopicPartition, Partition> partitions_;
   DiskDamage damage_;
   ReplicaLogs logs_;
   sim::SharedView<TransactionLog> transactions_;

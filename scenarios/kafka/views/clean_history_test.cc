@@ -38,7 +38,7 @@ class History {
   History& append(int broker, std::int64_t from, std::int64_t to, std::int32_t epoch,
                   bool as_leader = false) {
     for (auto offset = from; offset < to; ++offset) {
-      state(kafka::BatchAppended{.partition = "t-0",
+      state(kafka::BatchAppended{.partition = {"t", 0},
                                  .broker = BrokerId(broker),
                                  .as_leader = as_leader,
                                  .epoch = LeaderEpoch(epoch),
@@ -53,23 +53,23 @@ class History {
   }
   History& load(int broker, std::int64_t log_end) {
     return state(kafka::LogLoaded{
-        .broker = BrokerId(broker), .partition = "t-0", .log_end = Offset(log_end)});
+        .broker = BrokerId(broker), .partition = {"t", 0}, .log_end = Offset(log_end)});
   }
   History& lead(int broker, std::int32_t epoch) {
     return state(kafka::BecameLeader{
-        .partition = "t-0", .leader = BrokerId(broker), .epoch = LeaderEpoch(epoch)});
+        .partition = {"t", 0}, .leader = BrokerId(broker), .epoch = LeaderEpoch(epoch)});
   }
   /// The offsets of epoch `epoch` that may be gone.
   std::vector<std::int64_t> excused(std::int32_t epoch = 1) const {
     std::vector<std::int64_t> offsets;
     for (std::int64_t offset = 0; offset < 20; ++offset) {
-      if (history_.excuse("t-0", Offset(offset), LeaderEpoch(epoch)) != nullptr)
+      if (history_.excuse({"t", 0}, Offset(offset), LeaderEpoch(epoch)) != nullptr)
         offsets.push_back(offset);
     }
     return offsets;
   }
   bool excuses_hole(std::int64_t from, std::int64_t to) const {
-    return history_.excuse_of_hole("t-0", Offset(from), Offset(to)) != nullptr;
+    return history_.excuse_of_hole({"t", 0}, Offset(from), Offset(to)) != nullptr;
   }
 
  private:
@@ -110,7 +110,7 @@ TEST(CleanHistory, ExcusesWhatALeaderWritesThatCameBackInItsEpochWithoutItsRecor
 
 TEST(CleanHistory, ExcusesNothingThatAPowerLossCannotTake) {
   const kafka::LogFlushed synced{
-      .broker = BrokerId(2), .partition = "t-0", .recovery_point = Offset(9)};
+      .broker = BrokerId(2), .partition = {"t", 0}, .recovery_point = Offset(9)};
 
   EXPECT_EQ(History().load(2, 7).lead(2, 2).excused(), Offsets{}) << "a crash keeps the page cache";
   EXPECT_EQ(History().state(synced).lose_power(2).load(2, 7).lead(2, 2).excused(), Offsets{9});
@@ -120,10 +120,10 @@ TEST(CleanHistory, ExcusesNothingThatAPowerLossCannotTake) {
 // there.
 TEST(CleanHistory, ExcusesNothingForACutThatIsOver) {
   const kafka::LogFlushed synced{
-      .broker = BrokerId(2), .partition = "t-0", .recovery_point = Offset(10)};
+      .broker = BrokerId(2), .partition = {"t", 0}, .recovery_point = Offset(10)};
   History rewritten;
   rewritten.state(synced).state(
-      kafka::LogTruncated{.partition = "t-0", .broker = BrokerId(2), .to = Offset(7)});
+      kafka::LogTruncated{.partition = {"t", 0}, .broker = BrokerId(2), .to = Offset(7)});
   rewritten.append(2, 7, 10, 2).lose_power(2);
 
   EXPECT_EQ(History(rewritten).load(2, 10).lead(2, 3).excused(2), Offsets{});
@@ -132,10 +132,10 @@ TEST(CleanHistory, ExcusesNothingForACutThatIsOver) {
 
 TEST(CleanHistory, ExcusesRecordsThatAWipedReplicaHadAlreadyDeleted) {
   History history;
+  history.state(kafka::LogFlushed{
+      .broker = BrokerId(2), .partition = {"t", 0}, .recovery_point = Offset(10)});
   history.state(
-      kafka::LogFlushed{.broker = BrokerId(2), .partition = "t-0", .recovery_point = Offset(10)});
-  history.state(
-      kafka::LogStartMoved{.partition = "t-0", .broker = BrokerId(2), .log_start = Offset(9)});
+      kafka::LogStartMoved{.partition = {"t", 0}, .broker = BrokerId(2), .log_start = Offset(9)});
 
   EXPECT_EQ(History(history).lose_power(2).load(2, 7).lead(2, 2).excused(), Offsets{});
   EXPECT_EQ(history.state(sim::NodeLostDisk{.node = "broker-2"}).load(2, 7).lead(2, 2).excused(),
@@ -144,7 +144,7 @@ TEST(CleanHistory, ExcusesRecordsThatAWipedReplicaHadAlreadyDeleted) {
 
 TEST(CleanHistory, ExcusesSyncedRecordsOfADamagedDisk) {
   const kafka::LogFlushed synced{
-      .broker = BrokerId(2), .partition = "t-0", .recovery_point = Offset(10)};
+      .broker = BrokerId(2), .partition = {"t", 0}, .recovery_point = Offset(10)};
   const auto damaged_by = [&](std::string fault, std::string node) {
     return History()
         .state(synced)
@@ -162,7 +162,7 @@ TEST(CleanHistory, ExcusesSyncedRecordsOfADamagedDisk) {
 // What the disk lacks is seen when it is read, and excuses nothing later.
 TEST(CleanHistory, ExcusesByALostDiskOnlyWhatWasLostWithIt) {
   const kafka::LogFlushed synced{
-      .broker = BrokerId(2), .partition = "t-0", .recovery_point = Offset(10)};
+      .broker = BrokerId(2), .partition = {"t", 0}, .recovery_point = Offset(10)};
   History lost;
   lost.state(synced).state(sim::NodeLostDisk{.node = "broker-2"}).load(2, 0);
 
@@ -176,7 +176,8 @@ TEST(CleanHistory, ExcusesWhatAnUncleanLeaderNeverHad) {
   History history;
   history.append(1, 10, 15, 1).append(2, 10, 13, 1);
 
-  history.state(kafka::LeaderElected{.partition = "t-0", .leader = BrokerId(3), .unclean = true});
+  history.state(
+      kafka::LeaderElected{.partition = {"t", 0}, .leader = BrokerId(3), .unclean = true});
   EXPECT_EQ(history.excused(), Offsets{}) << "it has not taken over yet";
   history.lead(3, 2).append(3, 10, 12, 2);
 
@@ -189,7 +190,7 @@ TEST(CleanHistory, ExcusesADeposedLeadersWritesOnlyAfterAnUncleanElection) {
   for (const bool unclean : {false, true}) {
     History history;
     history.lead(1, 1).state(
-        kafka::LeaderElected{.partition = "t-0", .leader = BrokerId(3), .unclean = unclean});
+        kafka::LeaderElected{.partition = {"t", 0}, .leader = BrokerId(3), .unclean = unclean});
 
     history.lead(3, 2).append_as_leader(1, 10, 12, 1).append_as_leader(3, 10, 12, 2);
 
@@ -214,13 +215,13 @@ TEST(CleanHistory, ExcusesCompactedOffsetsOnlyBeyondTheLogOfAnUncleanLeader) {
     history.append(1, 10, 15, 1).append(2, 10, 15, 1);
     for (const int broker : {1, 2})
       history.state(kafka::LogCleaned{.broker = BrokerId(broker),
-                                      .partition = "t-0",
+                                      .partition = {"t", 0},
                                       .end = Offset(15),
                                       .removed = {{Offset(0), Offset(14)}}});
     history.state(
-        kafka::LeaderElected{.partition = "t-0", .leader = BrokerId(3), .unclean = unclean});
+        kafka::LeaderElected{.partition = {"t", 0}, .leader = BrokerId(3), .unclean = unclean});
 
-    history.state(kafka::BecameLeader{.partition = "t-0",
+    history.state(kafka::BecameLeader{.partition = {"t", 0},
                                       .leader = BrokerId(3),
                                       .epoch = kafka::LeaderEpoch(2),
                                       .epoch_start = Offset(10)});
@@ -236,7 +237,7 @@ TEST(CleanHistory, ExcusesAHoleOnlyAmongWhatWasNotSynced) {
   History history;
   history.append(2, 14, 16, 1)
       .state(kafka::LogFlushed{
-          .broker = BrokerId(2), .partition = "t-0", .recovery_point = Offset(12)});
+          .broker = BrokerId(2), .partition = {"t", 0}, .recovery_point = Offset(12)});
   EXPECT_FALSE(history.excuses_hole(14, 15)) << "nobody has lost power";
 
   history.lose_power(2).load(2, 16).append(2, 16, 20, 1);
@@ -251,7 +252,7 @@ TEST(CleanHistory, ExcusesAHoleOnlyAmongWhatWasNotSynced) {
 TEST(CleanHistory, ExcusesAWholeBatchInWhosePlaceAShorterOneHasCome) {
   History history;
   for (const int broker : {1, 2}) {
-    history.state(kafka::BatchAppended{.partition = "t-0",
+    history.state(kafka::BatchAppended{.partition = {"t", 0},
                                        .broker = BrokerId(broker),
                                        .epoch = LeaderEpoch(1),
                                        .base_offset = Offset(10),

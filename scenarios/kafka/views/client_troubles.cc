@@ -35,7 +35,7 @@ void ClientTroubles::on_fact(const sim::TraceEvent& event) {
   if (const auto* failed = event.as<client::RecordFailed>()) {
     note_failure(*failed, event);
   } else if (const auto* refused = event.as<kafka::ProduceRefused>()) {
-    const auto topic = topic_of(refused->partition);
+    const auto topic = refused->partition.topic;
     if (refused->error.starts_with("NOT_ENOUGH_REPLICAS"))
       too_few_replicas_[topic].try_emplace(std::chrono::floor<std::chrono::seconds>(event.at),
                                            event.id);
@@ -101,8 +101,7 @@ std::vector<ClientTroubles::OfflineGroup> ClientTroubles::offline_groups() const
   std::vector<OfflineGroup> all;
   for (const auto& group : groups_) {
     if (offsets_partitions_ == 0 || offline_.empty()) break;
-    const auto own = format("{}-{}", kafka::offsets_topic,
-                            kafka::partition_of_group(group, offsets_partitions_));
+    const auto own = kafka::offsets_partition(group, offsets_partitions_);
     for (const auto& each : offline_) {
       if (each.partition != own || each.to == Instant::max()) continue;
       const Cause single{causes::single_offsets_replica,
@@ -231,8 +230,7 @@ ClientTroubles::Cause ClientTroubles::why_unwritable(const std::string& topic, I
     }
   }
   for (const auto& each : offline_) {
-    if (each.has_one_replica && is_partition_of(each.partition, topic) && each.from <= to &&
-        from <= each.to)
+    if (each.has_one_replica && each.partition.topic == topic && each.from <= to && from <= each.to)
       return {causes::single_replica, Phrase("the only replica of {} was down", each.partition),
               each.fact};
   }

@@ -11,6 +11,7 @@
 
 #include "harness/scenario/kit.h"
 #include "models/client/facts.h"
+#include "models/protocol/ids.h"
 #include "scenarios/common/cause.h"
 #include "sim/base/phrase.h"
 
@@ -76,7 +77,7 @@ class ClientTroubles {
   std::map<std::string, Cause> fencings_;   // the last, by transactional id
   std::map<Instant, Cause> timeouts_;
   struct Offline {
-    std::string partition;
+    kafka::TopicPartition partition;
     Instant from;
     Instant to = Instant::max();
     bool has_one_replica = false;
@@ -90,7 +91,7 @@ class ClientTroubles {
   // Timeouts since the last fault and the last commit that advanced.
   std::map<std::string, int> poll_timeouts_;         // by group
   std::map<std::string, int> transaction_timeouts_;  // by transactional id
-  std::map<std::pair<std::string, std::string>, kafka::Offset> committed_;
+  std::map<std::pair<std::string, kafka::TopicPartition>, kafka::Offset> committed_;
 };
 
 }  // namespace logquake::scenario

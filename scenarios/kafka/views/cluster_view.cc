@@ -38,7 +38,7 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
     for (const auto& each : transaction->offsets) {
       // After a loss in the transaction log, a later marker can commit an abandoned transaction.
       // Its old offsets do not move the running consumer, so they are no consumer lag.
-      const std::pair key(each.group, to_string(each.partition));
+      const std::pair key(each.group, each.partition);
       auto& commits = commits_[key];
       if (transaction->began < commits.newest_transaction) continue;
       commits.newest_transaction = transaction->began;
@@ -53,7 +53,7 @@ void ClusterView::on_fact(const sim::TraceEvent& event) {
 void ClusterView::note_commit(const kafka::OffsetCommitted& commit) {
   auto& known = commits_.of(commit.group, commit.partition);
   const auto is_of_offsets = [](const auto& loss) {
-    return is_partition_of(loss.first, kafka::offsets_topic);
+    return loss.first.topic == kafka::offsets_topic;
   };
   const bool may_resurface =
       known.newest_transaction != sim::EventId() && std::ranges::any_of(losses_, is_of_offsets);
@@ -62,7 +62,8 @@ void ClusterView::note_commit(const kafka::OffsetCommitted& commit) {
   if (!readers_.contains({commit.group, commit.partition})) known.set_while_idle = commit.offset;
 }
 
-kafka::Offset ClusterView::committed(const std::string& group, const std::string& partition) const {
+kafka::Offset ClusterView::committed(const std::string& group,
+                                     const kafka::TopicPartition& partition) const {
   const auto found = commits_.find(std::pair(group, partition));
   return found == commits_.end() ? kafka::Offset{} : found->second.offset;
 }
@@ -189,9 +190,9 @@ void ClusterView::note_stored_state(const zookeeper::ZnodeChanged& changed) {
   stored_up_to_ = changed.zxid;
   path = path.substr(before.size(), path.rfind('/') - before.size());
   const auto middle = path.rfind(between);
-  if (middle != std::string_view::npos)
-    stored_[format("{}-{}", path.substr(0, middle), path.substr(middle + between.size()))] =
-        changed.data;
+  if (middle == std::string_view::npos) return;
+  if (const auto index = parse_number<std::int32_t>(path.substr(middle + between.size())))
+    stored_[{std::string(path.substr(0, middle)), *index}] = changed.data;
 }
 
 // The controller before may have died between its write and telling of it.
@@ -208,7 +209,7 @@ void ClusterView::take_untold_elections() {
 }
 
 // A leader may hear of its change when the controller has gone on to the next epoch.
-void ClusterView::note_isr(const std::string& name, kafka::LeaderEpoch epoch,
+void ClusterView::note_isr(const kafka::TopicPartition& name, kafka::LeaderEpoch epoch,
                            const std::vector<kafka::BrokerId>& isr) {
   auto& partition = partitions_[name];
   if (epoch >= partition.epoch) partition.isr = isr;
@@ -217,10 +218,8 @@ void ClusterView::note_isr(const std::string& name, kafka::LeaderEpoch epoch,
 std::map<kafka::TopicPartition, kafka::Offset> ClusterView::partitions_of_users() const {
   std::map<kafka::TopicPartition, kafka::Offset> partitions;
   for (const auto& [name, partition] : partitions_) {
-    const auto topic = topic_of(name);
-    if (partition.epoch < kafka::LeaderEpoch{0} || kafka::is_internal(topic)) continue;
-    partitions[{topic, *parse_number<std::int32_t>(name.substr(topic.size() + 1))}] =
-        partition.high_watermark;
+    if (partition.epoch >= kafka::LeaderEpoch{0} && !kafka::is_internal(name.topic))
+      partitions[name] = partition.high_watermark;
   }
   return partitions;
 }
@@ -241,7 +240,7 @@ bool ClusterView::on_administration(const sim::TraceEvent& event) {
 }
 
 // One that is gone need not have it first.
-bool ClusterView::is_under_way(const std::string& partition,
+bool ClusterView::is_under_way(const kafka::TopicPartition& partition,
                                const std::set<kafka::BrokerId>& gone) const {
   const auto found = assigned_.find(partition);
   return found != assigned_.end() && found->second.is_moving &&
@@ -254,42 +253,42 @@ void ClusterView::on_client_fact(const sim::TraceEvent& event) {
     return fact.group.empty() ? fact.client : fact.group;
   };
   if (const auto* delivered = event.as<kafka::client::RecordDelivered>()) {
-    auto& next = delivered_.of(reader(*delivered), to_string(delivered->partition));
+    auto& next = delivered_.of(reader(*delivered), delivered->partition);
     next = std::max(next, delivered->offset + 1);
   } else if (const auto* commit = event.as<kafka::OffsetCommitted>()) {
     note_commit(*commit);
   } else if (const auto* failed = event.as<kafka::client::OffsetCommitFailed>()) {
-    commits_.of(failed->group, to_string(failed->partition)).given_up.insert(failed->offset);
+    commits_.of(failed->group, failed->partition).given_up.insert(failed->offset);
   } else if (const auto* set = event.as<kafka::client::PositionSet>()) {
     // A failed commit may appear after a failover (K-INV-62), which only its next reader reports.
     if (set->why == "committed" || set->why == "latest")
-      commits_.of(set->group, to_string(set->partition)).offset = set->offset;
-    auto& transacted = transacted_[{set->group, to_string(set->partition)}];
+      commits_.of(set->group, set->partition).offset = set->offset;
+    auto& transacted = transacted_[{set->group, set->partition}];
     if (set->why != "seek") transacted = std::max(transacted, set->offset);
     // A sink that goes back passes through older states of its tables.
     if (set->group.starts_with("connect-")) {
-      auto& put = put_[to_string(set->partition)];
+      auto& put = put_[set->partition];
       put = std::min(put, set->offset);
     }
-    auto& next = delivered_[{reader(*set), to_string(set->partition)}];
+    auto& next = delivered_[{reader(*set), set->partition}];
     // A consumer takes its position along into the next topic of that name, until it is set anew.
     if (doomed_.ever_had(set->partition.topic)) next = set->offset;
     // What auto.offset.reset=latest or a seek leaves out nobody waits for.
     if (set->why == "latest" || set->why == "seek") next = std::max(next, set->offset);
     // Nor for what an operator has moved the group past.
     if (set->why == "committed" &&
-        set->offset == commits_.of(set->group, to_string(set->partition)).set_while_idle)
+        set->offset == commits_.of(set->group, set->partition).set_while_idle)
       next = std::max(next, set->offset);
     // Nor for what it had read and committed before a leader lost it.
-    const auto before = read_before_loss_.find({reader(*set), to_string(set->partition)});
+    const auto before = read_before_loss_.find({reader(*set), set->partition});
     if (set->why == "committed" && before != read_before_loss_.end())
       next = std::max(next, std::min(set->offset, before->second));
   } else if (const auto* assigned = event.as<kafka::client::PartitionsAssigned>()) {
     for (const auto& partition : assigned->partitions)
-      readers_[{assigned->group, to_string(partition)}] = event.node_name;
+      readers_[{assigned->group, partition}] = event.node_name;
   } else if (const auto* revoked = event.as<kafka::client::PartitionsRevoked>()) {
     for (const auto& partition : revoked->partitions) {
-      const auto found = readers_.find({revoked->group, to_string(partition)});
+      const auto found = readers_.find({revoked->group, partition});
       if (found != readers_.end() && found->second == event.node_name) readers_.erase(found);
     }
   } else if (const auto* learnt = event.as<kafka::client::BrokersLearnt>()) {
@@ -305,17 +304,18 @@ void ClusterView::on_client_fact(const sim::TraceEvent& event) {
   }
 }
 
-std::string ClusterView::reader_of(const std::string& group, const std::string& partition) const {
+std::string ClusterView::reader_of(const std::string& group,
+                                   const kafka::TopicPartition& partition) const {
   const auto reader = readers_.find({group, partition});
   return reader == readers_.end() ? std::string() : reader->second;
 }
 
-std::map<std::string, Phrase> ClusterView::sinks_behind(
+std::map<kafka::TopicPartition, Phrase> ClusterView::sinks_behind(
     const std::vector<std::string>& topics) const {
-  std::map<std::string, Phrase> behind;
+  std::map<kafka::TopicPartition, Phrase> behind;
   if (topics.empty()) return behind;
   for (const auto& [partition, state] : partitions_) {
-    if (std::find(topics.begin(), topics.end(), topic_part(partition)) == topics.end()) continue;
+    if (std::find(topics.begin(), topics.end(), partition.topic) == topics.end()) continue;
     const auto next = put(partition);
     if (next >= state.high_watermark) continue;
     behind[partition] =
@@ -368,7 +368,7 @@ void ClusterView::take_over(const kafka::BecameLeader& fact) {
     loss.put = std::exchange(put->second, std::min(put->second, fact.epoch_start));
 }
 
-void ClusterView::note_rewritten(const std::string& partition, kafka::BrokerId broker) {
+void ClusterView::note_rewritten(const kafka::TopicPartition& partition, kafka::BrokerId broker) {
   for (auto [loss, end] = losses_.equal_range(partition); loss != end; ++loss)
     loss->second.rewritten.insert(broker);
 }
@@ -388,22 +388,23 @@ void ClusterView::take_back(const kafka::BecameLeader& fact) {
   }
 }
 
-std::int32_t ClusterView::replicas_of(const std::string& partition) const {
+std::int32_t ClusterView::replicas_of(const kafka::TopicPartition& partition) const {
   if (const auto assigned = assigned_.find(partition); assigned != assigned_.end())
     return static_cast<std::int32_t>(assigned->second.target.size());
-  const auto found = replicas_.find(topic_of(partition));
+  const auto found = replicas_.find(partition.topic);
   return found == replicas_.end() ? 0 : found->second;
 }
 
-std::optional<kafka::BrokerId> ClusterView::leader_of(const std::string& partition) const {
+std::optional<kafka::BrokerId> ClusterView::leader_of(
+    const kafka::TopicPartition& partition) const {
   const auto found = partitions_.find(partition);
   if (found == partitions_.end() || found->second.leader < kafka::BrokerId{0}) return std::nullopt;
   return found->second.leader;
 }
 
-std::map<std::string, Phrase> ClusterView::unsettled_partitions(
+std::map<kafka::TopicPartition, Phrase> ClusterView::unsettled_partitions(
     const std::set<kafka::BrokerId>& gone) const {
-  std::map<std::string, Phrase> unsettled;
+  std::map<kafka::TopicPartition, Phrase> unsettled;
   const auto away = static_cast<std::int32_t>(gone.size());
   for (const auto& [name, partition] : partitions_) {
     if (partition.epoch < kafka::LeaderEpoch{0}) continue;
@@ -437,18 +438,18 @@ bool ClusterView::can_spare(const std::set<kafka::BrokerId>& gone, int min_insyn
   });
 }
 
-bool ClusterView::coordinates(const std::string& partition, const std::string& group) const {
+bool ClusterView::coordinates(const kafka::TopicPartition& partition,
+                              const std::string& group) const {
   const auto count = std::count_if(partitions_.begin(), partitions_.end(), [](const auto& entry) {
-    return is_partition_of(entry.first, kafka::offsets_topic);
+    return entry.first.topic == kafka::offsets_topic;
   });
   if (count == 0) return false;
-  const auto number = kafka::partition_of_group(group, static_cast<std::int32_t>(count));
-  return partition == format("{}-{}", kafka::offsets_topic, number);
+  return partition == kafka::offsets_partition(group, static_cast<std::int32_t>(count));
 }
 
-std::map<std::string, std::vector<kafka::BrokerId>> ClusterView::orphaned_by(
+std::map<kafka::TopicPartition, std::vector<kafka::BrokerId>> ClusterView::orphaned_by(
     const std::set<kafka::BrokerId>& gone) const {
-  std::map<std::string, std::vector<kafka::BrokerId>> orphaned;
+  std::map<kafka::TopicPartition, std::vector<kafka::BrokerId>> orphaned;
   for (const auto& [name, partition] : partitions_) {
     if (partition.epoch < kafka::LeaderEpoch{0}) continue;
     const bool all_gone =
@@ -459,7 +460,8 @@ std::map<std::string, std::vector<kafka::BrokerId>> ClusterView::orphaned_by(
   return orphaned;
 }
 
-kafka::Offset ClusterView::delivered(const std::string& group, const std::string& partition) const {
+kafka::Offset ClusterView::delivered(const std::string& group,
+                                     const kafka::TopicPartition& partition) const {
   const auto found = delivered_.find({group, partition});
   const auto next = found == delivered_.end() ? kafka::Offset{} : found->second;
   const auto state = partitions_.find(partition);
@@ -468,7 +470,7 @@ kafka::Offset ClusterView::delivered(const std::string& group, const std::string
              : transactions_->next_visible(partition, std::max(next, state->second.log_start));
 }
 
-kafka::Offset ClusterView::put(const std::string& partition) const {
+kafka::Offset ClusterView::put(const kafka::TopicPartition& partition) const {
   const auto found = put_.find(partition);
   const auto next = found == put_.end() ? kafka::Offset{} : found->second;
   const auto state = partitions_.find(partition);
@@ -478,7 +480,7 @@ kafka::Offset ClusterView::put(const std::string& partition) const {
 }
 
 kafka::Offset ClusterView::committed_in_transactions(const std::string& group,
-                                                     const std::string& partition) const {
+                                                     const kafka::TopicPartition& partition) const {
   const auto found = transacted_.find({group, partition});
   const auto start = partitions_.entries().at(partition).log_start;
   return transactions_->next_visible(

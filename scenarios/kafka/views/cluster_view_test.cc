@@ -24,14 +24,14 @@ struct Fixture {
     simulation.record(kafka::TopicCreated{.topic = "t", .partitions = 1, .replicas = 3});
   }
   void elect(std::int32_t epoch, std::vector<BrokerId> isr) {
-    simulation.record(kafka::LeaderElected{.partition = "t-0",
+    simulation.record(kafka::LeaderElected{.partition = {"t", 0},
                                            .leader = isr.front(),
                                            .epoch = LeaderEpoch(epoch),
                                            .isr = isr,
                                            .controller_epoch = ControllerEpoch{1}});
   }
   void lead(std::int32_t epoch, std::vector<BrokerId> isr) {
-    simulation.record(kafka::BecameLeader{.partition = "t-0",
+    simulation.record(kafka::BecameLeader{.partition = {"t", 0},
                                           .leader = isr.front(),
                                           .epoch = LeaderEpoch(epoch),
                                           .isr = isr,
@@ -52,8 +52,9 @@ TEST(ClusterView, TellsWhichReplicasAreNotInSync) {
 
   f.elect(1, {one, two});
 
-  EXPECT_EQ(f.view.unsettled_partitions(),
-            (std::map<std::string, Phrase>{{"t-0", "t-0 has 2 of 3 replicas in sync"}}));
+  EXPECT_EQ(
+      f.view.unsettled_partitions(),
+      (std::map<kafka::TopicPartition, Phrase>{{{"t", 0}, "t-0 has 2 of 3 replicas in sync"}}));
 }
 
 // The leader stored the expansion and died before stating it; it leads again in the same epoch.
@@ -74,9 +75,10 @@ TEST(ClusterView, LearnsOfAnElectionFromTheLeader) {
 
   f.lead(2, {two, three});
 
-  EXPECT_EQ(f.view.leader_of("t-0"), two);
-  EXPECT_EQ(f.view.unsettled_partitions(),
-            (std::map<std::string, Phrase>{{"t-0", "t-0 has 2 of 3 replicas in sync"}}));
+  EXPECT_EQ(f.view.leader_of({"t", 0}), two);
+  EXPECT_EQ(
+      f.view.unsettled_partitions(),
+      (std::map<kafka::TopicPartition, Phrase>{{{"t", 0}, "t-0 has 2 of 3 replicas in sync"}}));
 }
 
 TEST(ClusterView, IsNotMisledByALeaderOfAnOlderEpoch) {
@@ -85,7 +87,7 @@ TEST(ClusterView, IsNotMisledByALeaderOfAnOlderEpoch) {
 
   f.lead(1, {one, two});
 
-  EXPECT_EQ(f.view.leader_of("t-0"), two);
+  EXPECT_EQ(f.view.leader_of({"t", 0}), two);
   EXPECT_TRUE(f.view.unsettled_partitions().empty());
 }
 
@@ -106,17 +108,17 @@ TEST(ClusterView, IsNotMisledByAnEarlierElectionThatADeposedControllerTells) {
 
   f.elect(1, {one});
 
-  EXPECT_EQ(f.view.leader_of("t-0"), two);
+  EXPECT_EQ(f.view.leader_of({"t", 0}), two);
 }
 
 TEST(ClusterView, AwaitsNothingThatTheLeaderHasLost) {
   Fixture f;
   f.elect(1, {one, two, three});
-  f.simulation.record(kafka::HighWatermarkAdvanced{.partition = "t-0", .offset = Offset{46}});
+  f.simulation.record(kafka::HighWatermarkAdvanced{.partition = {"t", 0}, .offset = Offset{46}});
 
   f.lead(2, {two});
 
-  EXPECT_EQ(f.view.partitions().at("t-0").high_watermark, Offset{0});
+  EXPECT_EQ(f.view.partitions().at({"t", 0}).high_watermark, Offset{0});
 }
 
 // K-INV-81: what a group has yet to read.
@@ -124,7 +126,7 @@ TEST(ClusterView, KnowsFromWhereOnAGroupWantsToRead) {
   Fixture f;
   f.elect(1, {one, two, three});
   const kafka::TopicPartition t0{"t", 0};
-  const auto next = [&] { return f.view.delivered("g", "t-0"); };
+  const auto next = [&] { return f.view.delivered("g", {"t", 0}); };
 
   f.simulation.record(kafka::client::RecordDelivered{
       .client = "c", .group = "g", .partition = t0, .offset = Offset{4}});
@@ -136,26 +138,26 @@ TEST(ClusterView, KnowsFromWhereOnAGroupWantsToRead) {
       .client = "c", .group = "g", .partition = t0, .offset = Offset{9}, .why = "latest"});
   EXPECT_EQ(next(), Offset{9});
   f.simulation.record(
-      kafka::LogStartMoved{.partition = "t-0", .broker = one, .log_start = Offset{12}});
+      kafka::LogStartMoved{.partition = {"t", 0}, .broker = one, .log_start = Offset{12}});
   EXPECT_EQ(next(), Offset{12});
 }
 
 TEST(ClusterView, AwaitsWhatComesInThePlaceOfLostRecords) {
   Fixture f;
   f.elect(1, {one, two, three});
-  f.simulation.record(kafka::HighWatermarkAdvanced{.partition = "t-0", .offset = Offset{46}});
+  f.simulation.record(kafka::HighWatermarkAdvanced{.partition = {"t", 0}, .offset = Offset{46}});
   f.simulation.record(kafka::client::RecordDelivered{
       .client = "c", .group = "g", .partition = {"t", 0}, .offset = Offset{45}});
 
   f.lead(2, {two});
 
-  EXPECT_EQ(f.view.delivered("g", "t-0"), Offset{0});
+  EXPECT_EQ(f.view.delivered("g", {"t", 0}), Offset{0});
   f.simulation.record(kafka::client::PositionSet{.client = "c",
                                                  .group = "g",
                                                  .partition = {"t", 0},
                                                  .offset = Offset{50},
                                                  .why = "committed"});
-  EXPECT_EQ(f.view.delivered("g", "t-0"), Offset{46}) << "but nobody goes back behind a commit";
+  EXPECT_EQ(f.view.delivered("g", {"t", 0}), Offset{46}) << "but nobody goes back behind a commit";
 }
 
 TEST(ClusterView, KnowsWhoReadsAPartition) {
@@ -166,15 +168,15 @@ TEST(ClusterView, KnowsWhoReadsAPartition) {
     node.record(kafka::client::PartitionsAssigned{.group = "g", .partitions = {{"t", 0}}});
   };
 
-  EXPECT_EQ(view.reader_of("g", "t-0"), "");
+  EXPECT_EQ(view.reader_of("g", {"t", 0}), "");
   simulation.add_node("consumer-1", read);
   (void)simulation.run_for(1s);
-  EXPECT_EQ(view.reader_of("g", "t-0"), "consumer-1");
+  EXPECT_EQ(view.reader_of("g", {"t", 0}), "consumer-1");
   simulation.add_node("consumer-2", read);
   (void)simulation.run_for(1s);
 
-  EXPECT_EQ(view.reader_of("g", "t-0"), "consumer-2");
-  EXPECT_EQ(view.reader_of("g", "t-1"), "");
+  EXPECT_EQ(view.reader_of("g", {"t", 0}), "consumer-2");
+  EXPECT_EQ(view.reader_of("g", {"t", 1}), "");
 }
 
 TEST(ClusterView, SparesNobodyWithoutWhomAPartitionHasNoHeir) {
@@ -188,31 +190,31 @@ TEST(ClusterView, SparesNobodyWithoutWhomAPartitionHasNoHeir) {
   EXPECT_FALSE(f.view.can_spare({one, three}, 2)) << "one replica is too few";
   EXPECT_FALSE(f.view.can_spare({one, two}, 1)) << "broker 3 is not in sync";
   EXPECT_EQ(f.view.orphaned_by({one}).size(), 0U);
-  EXPECT_EQ(f.view.orphaned_by({one, two}).at("t-0"), (std::vector<BrokerId>{one, two}));
+  EXPECT_EQ(f.view.orphaned_by({one, two}).at({"t", 0}), (std::vector<BrokerId>{one, two}));
 }
 
 TEST(ClusterView, KnowsWhereAGroupIsCoordinated) {
   Fixture f;
   for (int number = 0; number < 5; ++number) {
-    f.simulation.record(kafka::LeaderElected{.partition = format("__consumer_offsets-{}", number),
-                                             .epoch = LeaderEpoch(0)});
+    f.simulation.record(
+        kafka::LeaderElected{.partition = {"__consumer_offsets", number}, .epoch = LeaderEpoch(0)});
   }
   int coordinators = 0;
   for (int number = 0; number < 5; ++number)
-    coordinators += f.view.coordinates(format("__consumer_offsets-{}", number), "readers") ? 1 : 0;
+    coordinators += f.view.coordinates({"__consumer_offsets", number}, "readers") ? 1 : 0;
 
   EXPECT_EQ(coordinators, 1);
-  EXPECT_FALSE(f.view.coordinates("t-0", "readers"));
+  EXPECT_FALSE(f.view.coordinates({"t", 0}, "readers"));
 }
 
 TEST(ClusterView, DoesNotCountASimilarlyNamedTopicAsTheOffsetsTopic) {
   Fixture f;
-  for (const auto* partition : {"__consumer_offsets-0", "__consumer_offsets-backup-0"})
-    f.simulation.record(kafka::LeaderElected{.partition = partition, .epoch = LeaderEpoch(0)});
+  for (const auto* topic : {"__consumer_offsets", "__consumer_offsets-backup"})
+    f.simulation.record(kafka::LeaderElected{.partition = {topic, 0}, .epoch = LeaderEpoch(0)});
 
   // With two partitions these groups would hash to different ones.
-  EXPECT_TRUE(f.view.coordinates("__consumer_offsets-0", "a"));
-  EXPECT_TRUE(f.view.coordinates("__consumer_offsets-0", "b"));
+  EXPECT_TRUE(f.view.coordinates({"__consumer_offsets", 0}, "a"));
+  EXPECT_TRUE(f.view.coordinates({"__consumer_offsets", 0}, "b"));
 }
 
 // K-CON-13
@@ -236,14 +238,16 @@ TEST(ClusterView, KnowsWhichClientsCanFindNobodyAnyMore) {
 TEST(ClusterView, WaitsForPartitionsThatMove) {  // K-REP-43
   Fixture f;
   f.elect(1, {one, two, three});
-  f.simulation.record(kafka::ReplicasAssigned{
-      .partition = "t-0", .replicas = {two, one, three}, .adding = {}, .removing = {one, three}});
+  f.simulation.record(kafka::ReplicasAssigned{.partition = {"t", 0},
+                                              .replicas = {two, one, three},
+                                              .adding = {},
+                                              .removing = {one, three}});
 
-  EXPECT_EQ(f.view.unsettled_partitions().at("t-0"), "t-0 is still being reassigned");
+  EXPECT_EQ(f.view.unsettled_partitions().at({"t", 0}), "t-0 is still being reassigned");
   EXPECT_TRUE(f.view.unsettled_partitions({two}).empty()) << "it cannot arrive";
 
   f.elect(2, {two});
-  f.simulation.record(kafka::ReplicasAssigned{.partition = "t-0", .replicas = {two}});
+  f.simulation.record(kafka::ReplicasAssigned{.partition = {"t", 0}, .replicas = {two}});
   EXPECT_TRUE(f.view.unsettled_partitions().empty()) << "one replica is all that it has now";
 }
 
@@ -251,18 +255,19 @@ TEST(ClusterView, WaitsForNoReaderOfLostRecordsThatComeBack) {
   const auto read_after = [](bool has_followed) {
     Fixture f;
     const auto lead = [&f](BrokerId leader, int epoch, int start) {
-      f.simulation.record(kafka::BecameLeader{.partition = "t-0",
+      f.simulation.record(kafka::BecameLeader{.partition = {"t", 0},
                                               .leader = leader,
                                               .epoch = LeaderEpoch(epoch),
                                               .epoch_start = Offset(start)});
     };
-    f.simulation.record(kafka::HighWatermarkAdvanced{.partition = "t-0", .offset = Offset(15)});
+    f.simulation.record(kafka::HighWatermarkAdvanced{.partition = {"t", 0}, .offset = Offset(15)});
     f.simulation.record(
         kafka::client::RecordDelivered{.group = "g", .partition = {"t", 0}, .offset = Offset(14)});
     lead(one, 1, 2);
-    if (has_followed) f.simulation.record(kafka::LogTruncated{.partition = "t-0", .broker = two});
+    if (has_followed)
+      f.simulation.record(kafka::LogTruncated{.partition = {"t", 0}, .broker = two});
     lead(two, 2, 15);
-    return f.view.delivered("g", "t-0");
+    return f.view.delivered("g", {"t", 0});
   };
 
   EXPECT_EQ(read_after(false), Offset(15));
@@ -273,26 +278,26 @@ TEST(ClusterView, WaitsForNoRecordsThatANewLeaderDeletedAsFollower) {
   Fixture f;
   f.elect(0, {one, two});
   kafka::LogStartMoved moved;
-  moved.partition = "t-0";
+  moved.partition = {"t", 0};
   moved.broker = two;
   moved.log_start = Offset(7);
   f.simulation.record(moved);
-  EXPECT_EQ(f.view.delivered("g", "t-0"), Offset(0));
+  EXPECT_EQ(f.view.delivered("g", {"t", 0}), Offset(0));
 
   f.simulation.record(kafka::BecameLeader{
-      .partition = "t-0", .leader = two, .epoch = LeaderEpoch(1), .epoch_start = Offset(9)});
-  EXPECT_EQ(f.view.delivered("g", "t-0"), Offset(7));
+      .partition = {"t", 0}, .leader = two, .epoch = LeaderEpoch(1), .epoch_start = Offset(9)});
+  EXPECT_EQ(f.view.delivered("g", {"t", 0}), Offset(7));
 }
 
 TEST(CompactedOffsets, EndAtTheFirstRecordThatIsLeft) {
   CompactedOffsets compacted;
   compacted.add(
-      {.partition = "t-0",
+      {.partition = {"t", 0},
        .removed = {{Offset(2), Offset(3)}, {Offset(4), Offset(4)}, {Offset(6), Offset(9)}}});
 
-  EXPECT_EQ(compacted.next_kept("t-0", Offset(1)), Offset(1));
-  EXPECT_EQ(compacted.next_kept("t-0", Offset(3)), Offset(5));
-  EXPECT_EQ(compacted.next_kept("t-1", Offset(3)), Offset(3));
+  EXPECT_EQ(compacted.next_kept({"t", 0}, Offset(1)), Offset(1));
+  EXPECT_EQ(compacted.next_kept({"t", 0}, Offset(3)), Offset(5));
+  EXPECT_EQ(compacted.next_kept({"t", 1}, Offset(3)), Offset(3));
 }
 
 TEST(ClusterView, KnowsWhoHasNotHeardOfNewSettings) {  // K-OPS-41
@@ -322,7 +327,7 @@ TEST(ClusterView, KnowsOfAnElectionWhoseControllerDiedBeforeItCouldTell) {
 
   cluster.simulation.record(kafka::ControllerElected{.broker = two, .epoch = ControllerEpoch{2}});
 
-  EXPECT_TRUE(cluster.view.orphaned_by({one}).contains("t-0"));
+  EXPECT_TRUE(cluster.view.orphaned_by({one}).contains({"t", 0}));
 }
 
 }  // namespace

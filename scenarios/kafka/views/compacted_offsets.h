@@ -6,6 +6,7 @@
 #include <string>
 
 #include "models/broker/storage_facts.h"
+#include "models/protocol/ids.h"
 #include "scenarios/kafka/views/transaction_log.h"
 
 namespace logquake::scenario {
@@ -22,7 +23,7 @@ class CompactedOffsets {
   }
 
   /// The first offset from `offset` on that was not removed.
-  kafka::Offset next_kept(const std::string& partition, kafka::Offset offset) const {
+  kafka::Offset next_kept(const kafka::TopicPartition& partition, kafka::Offset offset) const {
     const auto ranges = ends_.find(partition);
     if (ranges == ends_.end()) return offset;
     for (const auto& [first, end] : ranges->second) {
@@ -33,7 +34,7 @@ class CompactedOffsets {
   }
 
   /// The same, also past transaction markers and aborted records.
-  kafka::Offset next_readable(const std::string& partition, kafka::Offset offset,
+  kafka::Offset next_readable(const kafka::TopicPartition& partition, kafka::Offset offset,
                               const TransactionLog& transactions) const {
     while (true) {
       const auto next = transactions.next_visible(partition, next_kept(partition, offset));
@@ -43,7 +44,7 @@ class CompactedOffsets {
   }
 
  private:
-  std::map<std::string, std::map<kafka::Offset, kafka::Offset>> ends_;  // by first offset
+  std::map<kafka::TopicPartition, std::map<kafka::Offset, kafka::Offset>> ends_;  // by first offset
 };
 
 }  // namespace logquake::scenario

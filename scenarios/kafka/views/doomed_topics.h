@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "models/broker/topic_facts.h"
+#include "models/protocol/ids.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/trace/fact.h"
 
@@ -24,9 +25,8 @@ class DoomedTopics {
     }
   }
   bool is_empty() const { return topics_.empty(); }
-  /// Whether "orders-0" is of such a topic.
-  bool has_partition(std::string_view partition) const {
-    return !topics_.empty() && topics_.contains(topic_part(partition));
+  bool has_partition(const kafka::TopicPartition& partition) const {
+    return !topics_.empty() && topics_.contains(partition.topic);
   }
   /// Also where another topic has its name now.
   bool ever_had(std::string_view topic) const { return ever_.contains(topic); }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "models/broker/consumer_group_facts.h"
+#include "sim/base/contains.h"
 #include "sim/base/hot.h"
 #include "sim/base/phrase.h"
 
@@ -60,12 +61,9 @@ std::optional<Phrase> Handovers::revoke(const client::PartitionsRevoked& fact, s
   for (const auto& share : shares) {
     if (is_member(share)) continue;
     for (const auto& partition : fact.partitions) {
-      const auto name = to_string(partition);
-      if (std::find(share.partitions.begin(), share.partitions.end(), name) ==
-          share.partitions.end())
-        continue;
+      if (!contains(share.partitions, partition)) continue;
       return Phrase("group {}: generation {} assigns {} to {} before {} has revoked it", fact.group,
-                    fact.generation, name, share.member, fact.member);
+                    fact.generation, partition, share.member, fact.member);
     }
   }
   return std::nullopt;
@@ -78,7 +76,7 @@ LOGQUAKE_HOT std::optional<Phrase> Handovers::deliver(const client::RecordDelive
       found->second.session != fact.session)
     return std::nullopt;
   return Phrase("group {}: {} receives offset {} of {} after revoking that partition", fact.group,
-                fact.client, fact.offset, to_string(fact.partition));
+                fact.client, fact.offset, fact.partition);
 }
 
 }  // namespace logquake::scenario

@@ -24,13 +24,13 @@ kafka::GroupAssigned hands_to(const char* member, int generation) {
   return {"readers",
           kafka::BrokerId(1),
           Generation(generation),
-          {{member, "app", {"orders-0"}}, {"a", "app", {}}}};
+          {{member, "app", {{"orders", 0}}}, {"a", "app", {}}}};
 }
 
 /// A member in its first generation, whose position is set by the second fact.
 Witness reader() {
   Witness witness(groups_go_forward());
-  witness.state(kafka::HighWatermarkAdvanced{.partition = "orders-0",
+  witness.state(kafka::HighWatermarkAdvanced{.partition = {"orders", 0},
                                              .leader = kafka::BrokerId(1),
                                              .epoch = {},
                                              .offset = kafka::Offset(9)});

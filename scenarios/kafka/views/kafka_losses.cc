@@ -17,7 +17,7 @@ void KafkaLosses::on_fact(const sim::TraceEvent& event) {
   if (const auto* led = event.as<kafka::BecameLeader>()) partitions_.insert(led->partition);
 }
 
-Grant KafkaLosses::grant_at(const std::string& partition, std::int64_t offset) const {
+Grant KafkaLosses::grant_at(const kafka::TopicPartition& partition, std::int64_t offset) const {
   const kafka::Offset at(offset);
   const auto* excuse = history_->excuse_from(partition, at);
   if (excuse == nullptr) excuse = history_->excuse_of_hole(partition, at, at + 1);
@@ -26,15 +26,9 @@ Grant KafkaLosses::grant_at(const std::string& partition, std::int64_t offset) c
 }
 
 Grant KafkaLosses::grant_in(const std::set<std::string>& topics) const {
-  const auto is_topic = [this](const std::string& name) {
-    return std::ranges::any_of(partitions_,
-                               [&](const auto& each) { return is_partition_of(each, name); });
-  };
   for (const auto& partition : partitions_) {
     const auto is_meant = [&](const std::string& topic) {
-      return topic.ends_with('-')
-                 ? partition.starts_with(topic)
-                 : is_partition_of(partition, topic) || (partition == topic && !is_topic(topic));
+      return topic.ends_with('-') ? partition.topic.starts_with(topic) : partition.topic == topic;
     };
     if (std::ranges::none_of(topics, is_meant)) continue;
     if (auto grant = grant_at(partition, 0)) return grant;

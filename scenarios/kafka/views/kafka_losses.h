@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "harness/scenario/checker.h"
+#include "models/protocol/ids.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "sim/base/phrase.h"
 #include "sim/trace/shared_view.h"
@@ -18,10 +19,9 @@ class KafkaLosses {
   void on_fact(const sim::TraceEvent& event);
 
   /// For one record: why its partition may have lost it, or a reader may have skipped its offset.
-  Grant grant_at(const std::string& partition, std::int64_t offset) const;
+  Grant grant_at(const kafka::TopicPartition& partition, std::int64_t offset) const;
   /// For a result that rests on every record of `topics`: why one of them has lost records. A name
-  /// that ends in '-' stands for all that begin so; "orders-0" means that partition,
-  /// unless a topic has that name.
+  /// that ends in '-' stands for all that begin so.
   Grant grant_in(const std::set<std::string>& topics) const;
   /// States a broken promise of an application: a violation, unless Kafka's loss explains it.
   static void judge(Findings& findings, Breach breach, const Grant& grant);
@@ -31,7 +31,7 @@ class KafkaLosses {
 
  private:
   sim::SharedView<CleanHistory> history_;
-  std::set<std::string> partitions_;
+  std::set<kafka::TopicPartition> partitions_;
 };
 
 }  // namespace logquake::scenario

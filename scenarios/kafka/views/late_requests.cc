@@ -63,7 +63,7 @@ void LateRequests::note_batch(const kafka::BatchAppended& fact) {
     if (epoch.state == "Ongoing") attribute(epoch, "WriteTxnMarkers", epoch.current);
     if (epoch.state == (marker->commits ? "PrepareAbort" : "PrepareCommit"))
       attribute(epoch, "WriteTxnMarkers", epoch.prepared);
-  } else if (is_partition_of(fact.partition, kafka::offsets_topic) &&
+  } else if (fact.partition.topic == kafka::offsets_topic &&
              !std::exchange(epoch.awaits_offsets, false)) {
     attribute(epoch, "TxnOffsetCommit", epoch.current);
     if (epoch.state.starts_with("Prepare")) attribute(epoch, "TxnOffsetCommit", epoch.prepared);

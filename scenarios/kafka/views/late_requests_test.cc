@@ -40,7 +40,7 @@ class LateTransactionRequests : public ::testing::Test {
   }
   void append(ByteView marker = {}) {
     kafka::BatchAppended batch{};
-    batch.partition = "__consumer_offsets-0";
+    batch.partition = {"__consumer_offsets", 0};
     batch.as_leader = true;
     batch.base_sequence = marker.empty() ? 0 : -1;
     batch.bytes = marker;

@@ -21,7 +21,7 @@ void ReaderPositions::on_fact(const sim::TraceEvent& event) {
                      sim::FaultStruck>();
   namespace client = kafka::client;
   const auto move = [&](const auto& fact, kafka::Offset position) {
-    const auto found = readers_.find({fact.group, to_string(fact.partition)});
+    const auto found = readers_.find({fact.group, fact.partition});
     if (found == readers_.end() || found->second.node != event.node_name) return;
     found->second.position = position;
     found->second.changed = event.at;
@@ -39,7 +39,7 @@ void ReaderPositions::on_fact(const sim::TraceEvent& event) {
         reader.is_node_awaited = false;
     }
     for (const auto& partition : assigned->partitions) {
-      auto& reader = readers_.of(assigned->group, to_string(partition));
+      auto& reader = readers_.of(assigned->group, partition);
       // An eager member revokes everything in each rebalance, and keeps the positions that it gets back.
       if (reader.member != assigned->member) reader.position.reset();
       reader = {std::string(event.node_name),
@@ -52,7 +52,7 @@ void ReaderPositions::on_fact(const sim::TraceEvent& event) {
     }
   } else if (const auto* revoked = event.as<client::PartitionsRevoked>()) {
     for (const auto& partition : revoked->partitions) {
-      auto& reader = readers_.of(revoked->group, to_string(partition));
+      auto& reader = readers_.of(revoked->group, partition);
       if (reader.node != event.node_name || (reader.member != revoked->member && !revoked->is_lost))
         continue;
       reader.is_owned = false;
@@ -70,7 +70,8 @@ void ReaderPositions::on_fact(const sim::TraceEvent& event) {
 }
 
 void ReaderPositions::on_coordinator_fact(const sim::TraceEvent& event) {
-  const auto forget_commit = [this](const std::string& group, const std::string& partition) {
+  const auto forget_commit = [this](const std::string& group,
+                                    const kafka::TopicPartition& partition) {
     const auto found = readers_.find({group, partition});
     if (found != readers_.end()) found->second.committed.reset();
   };
@@ -109,8 +110,7 @@ bool ReaderPositions::may_read_more(const ClusterView& view, const CleanHistory&
                                     Instant now) const {
   const bool may_have_lost_offsets =
       has_had_faults_ && std::ranges::any_of(view.partitions(), [&history](const auto& each) {
-        return is_partition_of(each.first, kafka::offsets_topic) &&
-               history.excuse(each.first) != nullptr;
+        return each.first.topic == kafka::offsets_topic && history.excuse(each.first) != nullptr;
       });
   return std::any_of(readers_.begin(), readers_.end(), [&](const auto& entry) {
     const auto& name = entry.first.second;

@@ -8,6 +8,7 @@
 #include <string>
 #include <utility>
 
+#include "models/protocol/ids.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "scenarios/kafka/views/cluster_view.h"
 #include "sim/base/cached_map.h"
@@ -47,7 +48,8 @@ class ReaderPositions {
   bool may_read_more(const Reader& reader, const Group& group, bool is_at_end, bool is_committed,
                      Instant now) const;
 
-  CachedMap<std::pair<std::string, std::string>, Reader> readers_;  // by group and partition
+  CachedMap<std::pair<std::string, kafka::TopicPartition>, Reader>
+      readers_;  // by group and partition
   std::map<std::string, Group> groups_;
   std::set<std::string> ignored_;
   std::set<std::string> gone_;

@@ -16,7 +16,7 @@ void Redeliveries::on_fact(const sim::TraceEvent& event) {
     if (given->group.empty()) return;
     Reader& reader = readers_[{event.node, given->client, given->partition}];
     if (given->offset < reader.committed && !rewinding_.contains(given->group))
-      found_.emplace(given->group, to_string(given->partition), given->offset);
+      found_.emplace(given->group, given->partition, given->offset);
     reader.delivered = std::max(reader.delivered, given->offset + 1);
   } else if (const auto* commit = event.as<kafka::client::OffsetCommitted>()) {
     Reader& reader = readers_[{event.node, commit->client, commit->partition}];

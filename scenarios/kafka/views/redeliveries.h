@@ -8,6 +8,7 @@
 #include <tuple>
 
 #include "models/client/facts.h"
+#include "models/protocol/ids.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
@@ -20,7 +21,8 @@ class Redeliveries {
   /// The group seeks backwards because its application wants to.
   void allow_rewinds(const std::string& group) { rewinding_.insert(group); }
 
-  bool has(const std::string& group, const std::string& partition, kafka::Offset offset) const {
+  bool has(const std::string& group, const kafka::TopicPartition& partition,
+           kafka::Offset offset) const {
     return found_.contains({group, partition, offset});
   }
   bool has_any(const std::string& group) const;
@@ -33,7 +35,7 @@ class Redeliveries {
 
   std::map<std::tuple<sim::NodeId, std::string, kafka::TopicPartition>, Reader>
       readers_;  // by client
-  std::set<std::tuple<std::string, std::string, kafka::Offset>> found_;
+  std::set<std::tuple<std::string, kafka::TopicPartition, kafka::Offset>> found_;
   std::set<std::string> rewinding_;
   bool may_lose_commits_ = false;  // a consumer may then seek to a committed offset that is older
 };

@@ -11,7 +11,7 @@
 
 namespace logquake::scenario {
 
-ReplicaEnds::Partition& ReplicaEnds::partition(const std::string& name) {
+ReplicaEnds::Partition& ReplicaEnds::partition(const kafka::TopicPartition& name) {
   return partitions_[name];
 }
 

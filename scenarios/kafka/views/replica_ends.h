@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "models/broker/facts.h"
+#include "models/protocol/ids.h"
 #include "scenarios/common/disk_damage.h"
 #include "scenarios/kafka/views/doomed_topics.h"
 #include "scenarios/kafka/views/replica_logs.h"
@@ -86,12 +87,12 @@ class ReplicaEnds {
   /// The same for a new leader.
   void lead(const kafka::BecameLeader& fact, const ReplicaLogs& logs);
 
-  Partition& partition(const std::string& name);
+  Partition& partition(const kafka::TopicPartition& name);
 
  private:
   void note_trouble(const sim::TraceEvent& event);
 
-  CachedMap<std::string, Partition, std::less<>> partitions_;
+  CachedMap<kafka::TopicPartition, Partition> partitions_;
   std::set<kafka::BrokerId> lost_power_;   // since they loaded all their logs last
   std::set<kafka::BrokerId> half_loaded_;  // a directory has failed in this life
   DiskDamage damage_;

@@ -43,14 +43,15 @@ LoggedBatches::const_iterator ReplicaLog::first_cut_at(kafka::Offset offset) con
   });
 }
 
-const ReplicaLog* ReplicaLogs::find(const std::string& partition, kafka::BrokerId broker) const {
+const ReplicaLog* ReplicaLogs::find(const kafka::TopicPartition& partition,
+                                    kafka::BrokerId broker) const {
   const auto logs = partitions_.find(partition);
   if (logs == partitions_.end()) return nullptr;
   const auto log = logs->second.replicas.find(broker);
   return log == logs->second.replicas.end() ? nullptr : &log->second;
 }
 
-bool ReplicaLogs::is_compacted(const std::string& partition, kafka::Offset base,
+bool ReplicaLogs::is_compacted(const kafka::TopicPartition& partition, kafka::Offset base,
                                kafka::LeaderEpoch epoch) const {
   const auto logs = partitions_.find(partition);
   if (logs == partitions_.end()) return false;

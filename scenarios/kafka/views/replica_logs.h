@@ -11,6 +11,7 @@
 
 #include "models/broker/facts.h"
 #include "models/broker/storage_facts.h"
+#include "models/protocol/ids.h"
 #include "scenarios/kafka/views/topic_identity.h"
 #include "sim/base/cached_map.h"
 #include "sim/trace/fact.h"
@@ -72,12 +73,14 @@ class ReplicaLogs {
   /// What one fact changed in the model, for those who build on it.
   void on_fact(const sim::TraceEvent& event);
 
-  const std::map<std::string, PartitionLogs>& partitions() const { return partitions_.entries(); }
-  PartitionLogs& partition(const std::string& name) { return partitions_[name]; }
+  const std::map<kafka::TopicPartition, PartitionLogs>& partitions() const {
+    return partitions_.entries();
+  }
+  PartitionLogs& partition(const kafka::TopicPartition& name) { return partitions_[name]; }
   /// The broker's log of the partition, or null where no fact has told of one.
-  const ReplicaLog* find(const std::string& partition, kafka::BrokerId broker) const;
+  const ReplicaLog* find(const kafka::TopicPartition& partition, kafka::BrokerId broker) const;
   /// Whether compaction may have removed or changed the batch (PartitionLogs::compacted).
-  bool is_compacted(const std::string& partition, kafka::Offset base,
+  bool is_compacted(const kafka::TopicPartition& partition, kafka::Offset base,
                     kafka::LeaderEpoch epoch) const;
 
  private:
@@ -86,7 +89,7 @@ class ReplicaLogs {
   void load(const kafka::LogLoaded& fact);
   void clean(const kafka::LogCleaned& fact);
 
-  CachedMap<std::string, PartitionLogs> partitions_;
+  CachedMap<kafka::TopicPartition, PartitionLogs> partitions_;
 };
 
 }  // namespace logquake::scenario

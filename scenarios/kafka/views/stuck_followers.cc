@@ -73,7 +73,7 @@ void StuckFollowers::give_up(const kafka::IsrChangeAbandoned& fact) {
         Phrase("{}: that controller had been replaced and had not noticed", fact.sentence()));
 }
 
-std::string StuckFollowers::why(const std::string& partition) const {
+std::string StuckFollowers::why(const kafka::TopicPartition& partition) const {
   const auto found = partitions_.find(partition);
   if (found == partitions_.end()) return {};
   const auto& known = found->second;
@@ -82,7 +82,7 @@ std::string StuckFollowers::why(const std::string& partition) const {
 }
 
 std::optional<CleanHistory::Excuse> StuckFollowers::excuse(
-    const std::string& partition, const std::set<kafka::BrokerId>& gone) const {
+    const kafka::TopicPartition& partition, const std::set<kafka::BrokerId>& gone) const {
   const auto found = partitions_.find(partition);
   if (found == partitions_.end()) return std::nullopt;
   for (const auto& [broker, stuck] : found->second.stuck) {

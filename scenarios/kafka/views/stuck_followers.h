@@ -10,6 +10,7 @@
 
 #include "models/broker/follower_facts.h"
 #include "models/broker/leader_facts.h"
+#include "models/protocol/ids.h"
 #include "scenarios/kafka/views/clean_history.h"
 #include "sim/base/cached_map.h"
 #include "sim/trace/fact.h"
@@ -23,9 +24,9 @@ class StuckFollowers {
   void on_fact(const sim::TraceEvent& event);
 
   /// What one of the partition's followers said when it gave up; empty where none has.
-  std::string why(const std::string& partition) const;
+  std::string why(const kafka::TopicPartition& partition) const;
   /// By which rule one that is not `gone` may never follow again; nothing where none says so.
-  std::optional<CleanHistory::Excuse> excuse(const std::string& partition,
+  std::optional<CleanHistory::Excuse> excuse(const kafka::TopicPartition& partition,
                                              const std::set<kafka::BrokerId>& gone) const;
 
  private:
@@ -44,7 +45,7 @@ class StuckFollowers {
   void give_up(const kafka::PartitionFailed& fact);
   void give_up(const kafka::IsrChangeAbandoned& fact);
 
-  CachedMap<std::string, Partition> partitions_;
+  CachedMap<kafka::TopicPartition, Partition> partitions_;
   std::string controller_;  // the machine of the newest
   kafka::ControllerEpoch controller_epoch_{};
 };

@@ -19,23 +19,23 @@ class StuckFollower : public ::testing::Test {
   StuckFollower() {
     lead(0, 0);
     simulation.record(kafka::BatchAppended{
-        .partition = "t-0", .broker = BrokerId(1), .as_leader = true, .last_offset = Offset(9)});
+        .partition = {"t", 0}, .broker = BrokerId(1), .as_leader = true, .last_offset = Offset(9)});
   }
   void lead(int epoch, int from) {
-    simulation.record(kafka::BecameLeader{.partition = "t-0",
+    simulation.record(kafka::BecameLeader{.partition = {"t", 0},
                                           .leader = BrokerId(1),
                                           .epoch = LeaderEpoch(epoch),
                                           .epoch_start = Offset(from)});
   }
   void begin_at(int offset) {
     simulation.record(kafka::LogStartMoved{
-        .partition = "t-0", .broker = BrokerId(1), .log_start = Offset(offset)});
+        .partition = {"t", 0}, .broker = BrokerId(1), .log_start = Offset(offset)});
   }
   void give_up() {
-    simulation.record(kafka::PartitionFailed{"t-0", BrokerId(2), BrokerId(1), Offset(10)});
+    simulation.record(kafka::PartitionFailed{{"t", 0}, BrokerId(2), BrokerId(1), Offset(10)});
   }
   std::string clause(const std::set<BrokerId>& gone = {}) const {
-    return followers->excuse("t-0", gone).value_or(CleanHistory::Excuse{}).clause;
+    return followers->excuse({"t", 0}, gone).value_or(CleanHistory::Excuse{}).clause;
   }
 
   sim::Simulation simulation;
@@ -55,7 +55,7 @@ TEST_F(StuckFollower, IsExcusedWhereItsLeaderCameBackInItsEpochWithLess) {
 
 TEST_F(StuckFollower, IsNotExcusedWhereItsLeaderCameBackWithEverything) {
   lead(0, 10);
-  simulation.record(kafka::PartitionFailed{"t-0", BrokerId(2), BrokerId(1), Offset(12)});
+  simulation.record(kafka::PartitionFailed{{"t", 0}, BrokerId(2), BrokerId(1), Offset(12)});
 
   EXPECT_EQ(clause(), "");
 }
@@ -67,7 +67,7 @@ TEST_F(StuckFollower, IsToldAndNotExcusedWhereEpochsSayWhatToCut) {
   give_up();
 
   EXPECT_EQ(clause(), "");
-  EXPECT_TRUE(followers->why("t-0").starts_with("broker 2 marks t-0 as failed"));
+  EXPECT_TRUE(followers->why({"t", 0}).starts_with("broker 2 marks t-0 as failed"));
 }
 
 TEST_F(StuckFollower, IsExcusedBelowWhereItsLeadersLogHadBegunBefore) {
@@ -82,7 +82,7 @@ TEST_F(StuckFollower, IsExcusedBelowWhereItsLeadersLogHadBegunBefore) {
 
 TEST_F(StuckFollower, IsExcusedWhereADeposedControllerMadeItsLeaderGiveUp) {  // K-ISR-7
   const auto is_unknown_to = [&](const std::string& controller) {
-    simulation.record(kafka::IsrChangeAbandoned{"t-0", BrokerId(1), LeaderEpoch(0), controller});
+    simulation.record(kafka::IsrChangeAbandoned{{"t", 0}, BrokerId(1), LeaderEpoch(0), controller});
   };
   simulation.record(kafka::ControllerElected{BrokerId(3), kafka::ControllerEpoch(1)});
   simulation.record(kafka::ControllerElected{BrokerId(2), kafka::ControllerEpoch(2)});

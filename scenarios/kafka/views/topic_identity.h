@@ -1,4 +1,4 @@
-// Which topic a partition belongs to, and when an incarnation of a topic ends. A deleted topic's
+// When an incarnation of a topic ends. A deleted topic's
 // name can be used again, and the new topic starts over at offset 0 and epoch 0, so views and
 // checkers must not apply what they know of the old one. They all ask here.
 #pragma once
@@ -12,20 +12,11 @@
 #include <type_traits>
 
 #include "models/broker/topic_facts.h"
+#include "models/protocol/ids.h"
 #include "scenarios/common/nodes.h"
 #include "sim/trace/fact.h"
 
 namespace logquake::scenario {
-
-/// The topic of "orders-0". topic_part() gives the same without a copy.
-inline std::string topic_of(const std::string& partition) {
-  return std::string(topic_part(partition));
-}
-
-/// Not a prefix test: "orders-1-0" is a partition of the topic "orders-1", not of "orders".
-inline bool is_partition_of(std::string_view partition, std::string_view topic) {
-  return topic_part(partition) == topic;
-}
 
 /// One topic from its creation to its deletion. It refers to a trace event, so it must not be kept
 /// after on_fact() returns.
@@ -42,12 +33,12 @@ class TopicIncarnation {
   }
 
   const std::string& name() const { return *name_; }
-  bool has_partition(std::string_view partition) const {
-    return is_partition_of(partition, name());
+  bool has_partition(const kafka::TopicPartition& partition) const {
+    return partition.topic == name();
   }
 
-  /// Erases the entries of this topic's partitions. A key is a partition name, or a pair or tuple
-  /// that has the partition name at `Index`.
+  /// Erases the entries of this topic's partitions. A key is a partition, or a pair or tuple that
+  /// has the partition at `Index`.
   template <std::size_t Index = 0, class... Maps>
   void erase_from(Maps&... maps) const {
     const auto is_own = [this](const auto& entry) {
@@ -66,8 +57,8 @@ class TopicIncarnation {
   }
 
   template <std::size_t Index, class Key>
-  static std::string_view partition_in(const Key& key) {
-    if constexpr (std::is_convertible_v<Key, std::string_view>) {
+  static const kafka::TopicPartition& partition_in(const Key& key) {
+    if constexpr (std::is_same_v<Key, kafka::TopicPartition>) {
       return key;
     } else {
       return std::get<Index>(key);

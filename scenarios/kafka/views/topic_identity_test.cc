@@ -14,23 +14,13 @@ sim::TraceEvent topic_event(const Fact& fact) {
   return {.type = &sim::fact_type<Fact>, .fact = &fact};
 }
 
-TEST(TopicIdentity, SplitsAPartitionNameAtItsLastDash) {
-  EXPECT_EQ(topic_of("orders-1"), "orders");
-  EXPECT_EQ(topic_of("orders-1-0"), "orders-1");
-  EXPECT_EQ(topic_of("orders--0"), "orders-");
-  EXPECT_TRUE(is_partition_of("orders-10", "orders"));
-  EXPECT_FALSE(is_partition_of("orders-10", "orders-1"));
-  EXPECT_FALSE(is_partition_of("orders-1", "orders-1"));
-  EXPECT_FALSE(is_partition_of("orders-1-0", "orders"));
-}
-
 TEST(TopicIdentity, ErasesOnlyThePartitionsOfTheEndedTopic) {
-  using ByName = std::map<std::string, int>;
-  using ByEpoch = std::map<std::tuple<std::string, int>, int>;
-  using ByGroup = std::map<std::pair<std::string, std::string>, int>;
-  ByName names{{"orders-0", 1}, {"orders-1", 2}, {"orders-1-0", 3}, {"orders2-0", 4}};
-  ByEpoch epochs{{{"orders-1", 7}, 1}, {{"orders-1-0", 7}, 2}};
-  ByGroup groups{{{"g", "orders-0"}, 1}, {{"orders-0", "payments-0"}, 2}};
+  using ByName = std::map<kafka::TopicPartition, int>;
+  using ByEpoch = std::map<std::tuple<kafka::TopicPartition, int>, int>;
+  using ByGroup = std::map<std::pair<std::string, kafka::TopicPartition>, int>;
+  ByName names{{{"orders", 0}, 1}, {{"orders", 1}, 2}, {{"orders-1", 0}, 3}, {{"orders2", 0}, 4}};
+  ByEpoch epochs{{{{"orders", 1}, 7}, 1}, {{{"orders-1", 0}, 7}, 2}};
+  ByGroup groups{{{"g", {"orders", 0}}, 1}, {{"orders", {"payments", 0}}, 2}};
   const kafka::TopicDeleted deleted{.topic = "orders"};
 
   const auto ended = TopicIncarnation::ended_at(topic_event(deleted));
@@ -38,9 +28,9 @@ TEST(TopicIdentity, ErasesOnlyThePartitionsOfTheEndedTopic) {
   ended->erase_from(names, epochs);
   ended->erase_from<1>(groups);
 
-  EXPECT_EQ(names, (ByName{{"orders-1-0", 3}, {"orders2-0", 4}}));
-  EXPECT_EQ(epochs, (ByEpoch{{{"orders-1-0", 7}, 2}}));
-  EXPECT_EQ(groups, (ByGroup{{{"orders-0", "payments-0"}, 2}}));
+  EXPECT_EQ(names, (ByName{{{"orders-1", 0}, 3}, {{"orders2", 0}, 4}}));
+  EXPECT_EQ(epochs, (ByEpoch{{{{"orders-1", 0}, 7}, 2}}));
+  EXPECT_EQ(groups, (ByGroup{{{"orders", {"payments", 0}}, 2}}));
 }
 
 TEST(TopicIdentity, KeepsATopicUntilItsDeletionIsComplete) {
@@ -50,11 +40,11 @@ TEST(TopicIdentity, KeepsATopicUntilItsDeletionIsComplete) {
 
   topics.on_fact(topic_event(ordered));
   topics.on_fact(topic_event(kafka::TopicDeleted{.topic = "orders"}));
-  EXPECT_TRUE(topics.has_partition("orders-1-0"));
-  EXPECT_FALSE(topics.has_partition("orders-1"));
+  EXPECT_TRUE(topics.has_partition({"orders-1", 0}));
+  EXPECT_FALSE(topics.has_partition({"orders", 1}));
 
   topics.on_fact(topic_event(kafka::TopicDeleted{.topic = "orders-1"}));
-  EXPECT_FALSE(topics.has_partition("orders-1-0")) << "the name now means another topic";
+  EXPECT_FALSE(topics.has_partition({"orders-1", 0})) << "the name now means another topic";
   EXPECT_TRUE(topics.ever_had("orders-1"));
 }
 
@@ -62,14 +52,14 @@ TEST(TopicIdentity, ALossExcusesNeitherASimilarlyNamedTopicNorTheNextIncarnation
   KafkaLosses losses;
   const auto feed = [&losses](const auto& fact) { losses.on_fact(topic_event(fact)); };
   const kafka::BrokerId broker(1);
-  feed(kafka::BatchAppended{.partition = "orders-1", .broker = broker});
+  feed(kafka::BatchAppended{.partition = {"orders", 1}, .broker = broker});
   feed(sim::NodeLostPower{.node = "broker-1"});
-  feed(kafka::LogLoaded{.broker = broker, .partition = "orders-1"});
+  feed(kafka::LogLoaded{.broker = broker, .partition = {"orders", 1}});
   feed(kafka::BecameLeader{
-      .partition = "orders-1", .leader = broker, .epoch = kafka::LeaderEpoch(1)});
-  EXPECT_TRUE(losses.grant_in({"orders-1"})) << "the partition";
+      .partition = {"orders", 1}, .leader = broker, .epoch = kafka::LeaderEpoch(1)});
+  EXPECT_TRUE(losses.grant_at({"orders", 1}, 0));
 
-  feed(kafka::BecameLeader{.partition = "orders-1-0", .leader = broker});
+  feed(kafka::BecameLeader{.partition = {"orders-1", 0}, .leader = broker});
   EXPECT_FALSE(losses.grant_in({"orders-1"})) << "the topic, which has lost nothing";
 
   feed(kafka::TopicDeleted{.topic = "orders-1"});

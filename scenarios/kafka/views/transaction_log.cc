@@ -16,11 +16,11 @@ namespace {
 
 // A partition of the transaction log has lost records. Its coordinator reports again what it loads.
 void forget_ongoing(std::map<std::string, kafka::TransactionStateChanged>& states,
-                    const std::string& partition, std::ptrdiff_t partitions) {
+                    const kafka::TopicPartition& partition, std::ptrdiff_t partitions) {
   std::erase_if(states, [&](const auto& each) {
     const auto home = kafka::partition_of_group(each.first, static_cast<std::int32_t>(partitions));
     return each.second.to == "Ongoing" &&
-           partition == format("{}-{}", kafka::transactions_topic, home);
+           partition == kafka::TopicPartition{std::string(kafka::transactions_topic), home};
   });
 }
 
@@ -36,7 +36,7 @@ void TransactionLog::on_fact(const sim::TraceEvent& event) {
   if (const auto* created = event.as<kafka::TopicCreated>();
       created != nullptr && created->topic == kafka::transactions_topic) {
     for (std::int32_t index = 0; index < created->partitions; ++index)
-      partitions_.try_emplace(format("{}-{}", created->topic, index));
+      partitions_.try_emplace({created->topic, index});
   }
   if (!is_used_ && event.as<kafka::TransactionStateChanged>() == nullptr) return;
   is_used_ = true;
@@ -53,7 +53,7 @@ void TransactionLog::on_fact(const sim::TraceEvent& event) {
     if (found == partitions_.end() || leads->epoch < found->second.led_in) return;
     found->second.led_in = leads->epoch;
     const auto holds_states = [](const auto& each) {
-      return is_partition_of(each.first, kafka::transactions_topic);
+      return each.first.topic == kafka::transactions_topic;
     };
     if (holds_states(*found) && leads->epoch_start < found->second.end)
       forget_ongoing(states_, found->first, std::ranges::count_if(partitions_, holds_states));
@@ -218,7 +218,7 @@ void TransactionLog::decide(const std::shared_ptr<Transaction>& transaction,
     committed_.push_back(transaction);
 }
 
-const TransactionLog::Batch* TransactionLog::batch_at(const std::string& partition,
+const TransactionLog::Batch* TransactionLog::batch_at(const kafka::TopicPartition& partition,
                                                       kafka::Offset offset) const {
   const auto found = partitions_.find(partition);
   if (found == partitions_.end()) return nullptr;
@@ -228,13 +228,13 @@ const TransactionLog::Batch* TransactionLog::batch_at(const std::string& partiti
   return offset <= batch.last ? &batch : nullptr;
 }
 
-TransactionLog::Visibility TransactionLog::visibility(const std::string& partition,
+TransactionLog::Visibility TransactionLog::visibility(const kafka::TopicPartition& partition,
                                                       kafka::Offset offset) const {
   const Batch* batch = batch_at(partition, offset);
   return batch == nullptr ? Visibility::plain : batch->visibility;
 }
 
-kafka::Offset TransactionLog::next_visible(const std::string& partition,
+kafka::Offset TransactionLog::next_visible(const kafka::TopicPartition& partition,
                                            kafka::Offset offset) const {
   while (const Batch* batch = batch_at(partition, offset)) {
     if (batch->visibility != Visibility::marker && batch->visibility != Visibility::aborted) break;
@@ -243,7 +243,8 @@ kafka::Offset TransactionLog::next_visible(const std::string& partition,
   return offset;
 }
 
-std::optional<kafka::Offset> TransactionLog::first_open(const std::string& partition) const {
+std::optional<kafka::Offset> TransactionLog::first_open(
+    const kafka::TopicPartition& partition) const {
   std::optional<kafka::Offset> first;
   const auto found = partitions_.find(partition);
   if (found == partitions_.end()) return first;
@@ -258,9 +259,8 @@ std::vector<TransactionLog::Open> TransactionLog::open() const {
     for (const auto& [producer, bases] : partition.open) {
       Open each{name, bases.front(), partition.committed.at(bases.front()).transaction};
       for (const auto& [id, state] : states_)
-        each.is_ongoing |=
-            state.producer_id == producer && state.to == "Ongoing" &&
-            std::ranges::count(state.partitions, kafka::parse_topic_partition(name)) > 0;
+        each.is_ongoing |= state.producer_id == producer && state.to == "Ongoing" &&
+                           std::ranges::count(state.partitions, name) > 0;
       all.push_back(std::move(each));
     }
   }

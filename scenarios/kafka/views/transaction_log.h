@@ -13,6 +13,7 @@
 #include "models/broker/storage_facts.h"
 #include "models/broker/transaction_facts.h"
 #include "models/client/transaction_facts.h"
+#include "models/protocol/ids.h"
 #include "scenarios/kafka/views/late_requests.h"
 #include "sim/trace/shared_view.h"
 
@@ -33,7 +34,7 @@ class TransactionLog {
     bool was_told_committed = false;
     bool has_committed_batch = false;
     bool has_aborted_batch = false;
-    std::set<std::string> partitions{};
+    std::set<kafka::TopicPartition> partitions{};
     std::vector<kafka::client::TransactionOffsetSent> offsets{};
     /// When a coordinator loaded an older state than the one that its predecessor had loaded.
     std::optional<sim::EventId> state_rolled_back{};
@@ -48,7 +49,7 @@ class TransactionLog {
     std::shared_ptr<Transaction> transaction{};  // null for a marker
   };
   struct Open {
-    std::string partition;
+    kafka::TopicPartition partition;
     kafka::Offset first;
     std::shared_ptr<const Transaction> transaction;
     bool is_ongoing = false;  // at its coordinator; otherwise it hangs, or its markers are due
@@ -58,12 +59,12 @@ class TransactionLog {
 
   bool is_used() const { return is_used_; }
   /// Null for a plain batch, and at or above the high watermark.
-  const Batch* batch_at(const std::string& partition, kafka::Offset offset) const;
-  Visibility visibility(const std::string& partition, kafka::Offset offset) const;
+  const Batch* batch_at(const kafka::TopicPartition& partition, kafka::Offset offset) const;
+  Visibility visibility(const kafka::TopicPartition& partition, kafka::Offset offset) const;
   /// The first offset from `offset` on that is neither a marker nor aborted.
-  kafka::Offset next_visible(const std::string& partition, kafka::Offset offset) const;
+  kafka::Offset next_visible(const kafka::TopicPartition& partition, kafka::Offset offset) const;
   /// Nothing without an open transaction.
-  std::optional<kafka::Offset> first_open(const std::string& partition) const;
+  std::optional<kafka::Offset> first_open(const kafka::TopicPartition& partition) const;
   std::vector<Open> open() const;
   /// The transactional ids that are in PrepareCommit or PrepareAbort.
   std::vector<std::string> completing() const;
@@ -105,7 +106,7 @@ class TransactionLog {
   void decide(const std::shared_ptr<Transaction>& transaction, bool Transaction::*outcome);
 
   bool is_used_ = false;
-  std::map<std::string, Partition> partitions_;
+  std::map<kafka::TopicPartition, Partition> partitions_;
   std::map<std::int64_t, std::shared_ptr<Transaction>> by_session_;
   std::map<std::pair<kafka::ProducerId, kafka::ProducerEpoch>, std::shared_ptr<Transaction>>
       by_epoch_;

@@ -225,8 +225,8 @@ class KafkaInterpreter : public Interpreter {
                 "topic " + topic.name);
           continue;
         }
-        passage.state(BatchAcknowledgedOutside{client_, format("{}-{}", topic.name, each.index),
-                                               each.base_offset});
+        passage.state(
+            BatchAcknowledgedOutside{client_, {topic.name, each.index}, each.base_offset});
       }
     }
   }

@@ -26,8 +26,7 @@ void work_on(sim::Node& node, const ConsumeWorkload& workload, const PolledRecor
   if (!workload.per_record) node.sleep_for(workload.processing);
   for (const auto& each : records) {
     if (workload.per_record) node.sleep_for(workload.processing);
-    node.record(
-        RecordProcessed{workload.config.at("group.id"), to_string(each.partition), each.offset});
+    node.record(RecordProcessed{workload.config.at("group.id"), each.partition, each.offset});
   }
 }
 
@@ -46,8 +45,7 @@ void work_beside_commits(sim::Node& node, const ConsumeWorkload& workload,
       next_commit = node.now() + interval;
     }
     node.sleep_for(time);
-    node.record(
-        RecordProcessed{workload.config.at("group.id"), to_string(each.partition), each.offset});
+    node.record(RecordProcessed{workload.config.at("group.id"), each.partition, each.offset});
   }
 }
 

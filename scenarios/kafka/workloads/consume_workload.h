@@ -21,7 +21,7 @@ struct RecordProcessed {
   static constexpr std::string_view kind = "workload.record-processed";
   static constexpr sim::Level level = sim::Level::debug;
   std::string group{};
-  std::string partition{};
+  kafka::TopicPartition partition{};
   kafka::Offset offset{};
   LOGQUAKE_FIELDS(group, partition, offset);
   std::string sentence() const {

@@ -65,8 +65,7 @@ sim::Program final_read_client(FinalRead read, std::shared_ptr<Progress> progres
         progress->trouble = to_string(ends.error());
         continue;
       }
-      for (const auto& [partition, end] : *ends)
-        node.record(PartitionRead{to_string(partition), end});
+      for (const auto& [partition, end] : *ends) node.record(PartitionRead{partition, end});
       progress->is_finished = true;
     }
     node.sleep_for(sim::forever);

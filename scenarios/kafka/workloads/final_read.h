@@ -24,7 +24,7 @@ inline constexpr std::string_view final_reader = "final-reader";
 struct PartitionRead {
   static constexpr std::string_view kind = "workload.partition-read";
   static constexpr sim::Level level = sim::Level::debug;
-  std::string partition{};
+  kafka::TopicPartition partition{};
   kafka::Offset end{};
   LOGQUAKE_FIELDS(partition, end);
   std::string sentence() const {

@@ -29,7 +29,8 @@ std::vector<Pending> AilingBrokers::pending(const std::set<kafka::BrokerId>& gon
   std::vector<Pending> all;
   for (const auto& [node, ailment] : ailments_) {
     if (!gone.contains(*broker_of_node(node)))
-      all.push_back({.line = ailment.line, .clause = "K-INV-80", .partition = ailment.partition});
+      all.push_back(
+          {.line = ailment.line, .clause = "K-INV-80", .partition = to_string(ailment.partition)});
   }
   return all;
 }

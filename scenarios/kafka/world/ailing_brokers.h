@@ -29,7 +29,7 @@ class AilingBrokers {
  private:
   struct Ailment {
     Phrase line;
-    std::string partition;            // whose topic id is wrong
+    kafka::TopicPartition partition;  // whose topic id is wrong
     std::set<std::string> wrong_ids;  // files
   };
   std::map<std::string, Ailment> ailments_;  // by machine

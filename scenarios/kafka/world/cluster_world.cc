@@ -68,8 +68,9 @@ void ClusterWorld::add_roles() {
     return nodes;
   };
   auto& injector = simulation_.injector();
-  injector.add_role("leader-of", [node_of, view = view_](std::string_view partition) {
-    return node_of(view->leader_of(std::string(partition)));
+  injector.add_role("leader-of", [node_of, view = view_](std::string_view name) {
+    const auto partition = kafka::parse_topic_partition(name);
+    return node_of(partition ? view->leader_of(*partition) : std::nullopt);
   });
   injector.add_role("controller", [node_of, view = view_](std::string_view) {
     return node_of(view->controller());
@@ -267,7 +268,7 @@ std::vector<Pending> ClusterWorld::pending() const {
                        std::string(pending_producers)});
   for (auto& [partition, line] : view_->unsettled_partitions(gone_))
     pending.push_back({std::move(line), "K-INV-80", stuck_followers_->why(partition),
-                       std::string(pending_replicas), partition});
+                       std::string(pending_replicas), to_string(partition)});
   for (auto& line : view_->unheard_settings()) pending.push_back({std::move(line), "K-OPS-41"});
   const auto expected = static_cast<std::size_t>(plan_.cluster.brokers) - gone_.size();
   if (const auto serving = brokers_serving(); serving < expected)
@@ -324,7 +325,7 @@ std::vector<GroupBehind> ClusterWorld::groups_behind(std::size_t most) const {
     if (!group.is_awaited) continue;
     const auto& name = group.workload.config.find("group.id")->second;
     for (const auto& [partition, state] : view_->partitions()) {
-      const auto topic = topic_part(partition);
+      const auto topic = partition.topic;
       const auto& topics = group.workload.topics;
       if (std::find(topics.begin(), topics.end(), topic) == topics.end()) continue;
       const auto next = group.workload.producer.contains("transactional.id")

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "harness/scenario/kit.h"
+#include "models/protocol/ids.h"
 #include "scenarios/common/client_nodes.h"
 #include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/kafka/views/clean_history.h"
@@ -27,7 +28,7 @@ namespace logquake::scenario {
 /// What a group has yet to read of a partition.
 struct GroupBehind {
   std::string group;
-  std::string partition;
+  kafka::TopicPartition partition;
   Phrase line;
 };
 

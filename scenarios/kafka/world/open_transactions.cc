@@ -26,7 +26,7 @@ std::vector<Pending> pending_transactions(const TransactionLog& log, const Kafka
                        open.is_ongoing ? Phrase("its coordinator has not aborted it")
                                        : Phrase("its coordinator does not have it as ongoing"),
                        std::string(pending_transaction),
-                       open.partition,
+                       to_string(open.partition),
                        0,
                        {},
                        open.transaction->client});
@@ -47,7 +47,7 @@ bool is_open_transaction_of(const Pending& pending, const std::string& client,
                             const TransactionLog& log) {
   return pending.kind == pending_transaction &&
          std::ranges::any_of(log.open(), [&](const auto& open) {
-           return open.is_ongoing && open.partition == pending.subject &&
+           return open.is_ongoing && to_string(open.partition) == pending.subject &&
                   open.transaction->client == client;
          });
 }
@@ -70,16 +70,16 @@ std::vector<DeadEnd> hanging_transactions(const CleanHistory& history, const Kaf
       grant = {&excuses::hanging_transaction,
                Phrase("a late batch has opened a transaction in {} that no coordinator will end",
                       open.partition)};
-    const bool holds_offsets = is_partition_of(open.partition, kafka::offsets_topic);
+    const bool holds_offsets = open.partition.topic == kafka::offsets_topic;
     explain(
         grant,
         [&](const Pending& each) {
           if (each.kind == pending_group)
-            return holds_offsets || each.subject.ends_with("/" + open.partition);
-          return each.kind == pending_transaction && each.subject == open.partition;
+            return holds_offsets || each.subject.ends_with(format("/{}", open.partition));
+          return each.kind == pending_transaction && each.subject == to_string(open.partition);
         },
         holds_offsets ? std::vector<std::string>{}
-                      : std::vector{report::topic_scope(topic_of(open.partition))});
+                      : std::vector{report::topic_scope(open.partition.topic)});
   }
   // A coordinator that has lost its log sends markers of an old epoch, which every leader refuses.
   if (const auto stuck = history.transactions().completing(); !stuck.empty())

@@ -49,10 +49,9 @@ std::shared_ptr<Progress> Platform::add_client(
 
 std::optional<Pending> Platform::lag_of(const std::string& group, const std::string& topic) const {
   const auto& partitions = view_->partitions();
-  for (auto at = partitions.lower_bound(topic);
-       at != partitions.end() && at->first.starts_with(topic); ++at) {
+  for (auto at = partitions.lower_bound({topic, 0});
+       at != partitions.end() && at->first.topic == topic; ++at) {
     const auto& [name, state] = *at;
-    if (!is_partition_of(name, topic)) continue;
     const auto handled = handled_.find({group, name});
     const auto done = std::max({state.log_start.value(), view_->committed(group, name).value(),
                                 handled == handled_.end() ? 0 : handled->second});
@@ -60,7 +59,7 @@ std::optional<Pending> Platform::lag_of(const std::string& group, const std::str
       return Pending{
           .line = Phrase("group {} has committed offset {} of {} in {} (consumer lag {})", group,
                          done, state.log_end, name, state.log_end.value() - done),
-          .partition = name};
+          .partition = to_string(name)};
   }
   return {};
 }
@@ -84,7 +83,7 @@ bool Platform::is_at_rest() const {
          std::ranges::all_of(view_->partitions(), is_readable);
 }
 
-void Platform::note_offset(const std::string& group, const std::string& partition,
+void Platform::note_offset(const std::string& group, const kafka::TopicPartition& partition,
                            std::int64_t offset) {
   handled_[{group, partition}] = offset;
 }

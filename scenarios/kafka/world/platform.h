@@ -16,6 +16,7 @@
 #include "harness/scenario/composite_world.h"
 #include "harness/scenario/kit.h"
 #include "models/broker/group_facts.h"
+#include "models/protocol/ids.h"
 #include "scenarios/common/client_nodes.h"
 #include "scenarios/common/progress.h"
 #include "scenarios/kafka/views/clean_history.h"
@@ -65,7 +66,8 @@ class Platform {
     return lag_of(group, topic).value_or(Pending{}).line;
   }
   /// Makes an offset count as the group's.
-  void note_offset(const std::string& group, const std::string& partition, std::int64_t offset);
+  void note_offset(const std::string& group, const kafka::TopicPartition& partition,
+                   std::int64_t offset);
   /// Why the application on `nodes` never catches up as that group; `pending` is left empty.
   std::optional<DeadEnd> dead_end_of(const std::string& group,
                                      const std::vector<std::string>& nodes,
@@ -83,7 +85,8 @@ class Platform {
   const ServersWorld& servers_;
   std::vector<const World*> worlds_;  // the servers' first
   std::shared_ptr<const ClusterView> view_;
-  std::map<std::pair<std::string, std::string>, std::int64_t> handled_;  // by group and partition
+  std::map<std::pair<std::string, kafka::TopicPartition>, std::int64_t>
+      handled_;  // by group and partition
   std::shared_ptr<const ClientTroubles> client_troubles_;
   std::shared_ptr<bool> is_ready_ = std::make_shared<bool>(false);
   std::map<std::string, int> clients_;

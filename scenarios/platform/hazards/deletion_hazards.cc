@@ -43,10 +43,10 @@ class DeletionHazards : public HazardWatch {
     if (violation.checker != "liveness") return {};
     std::set<std::string> topics;
     for (const auto& [name, partition] : partitions_) {
-      if (names(violation, name)) topics.insert(topic_of(name));
+      if (names(violation, name)) topics.insert(name.topic);
     }
     for (const auto& [name, partition] : partitions_) {
-      const auto mark = marked_.find(topic_of(name));
+      const auto mark = marked_.find(name.topic);
       const auto back = registered_.find(partition.leader);
       if (partition.is_moving && mark != marked_.end() && topics.contains(mark->first) &&
           back != registered_.end() && mark->second < back->second)
@@ -66,7 +66,7 @@ class DeletionHazards : public HazardWatch {
   };
 
   std::map<std::string, sim::EventId> marked_;  // by topic
-  std::map<std::string, Partition> partitions_;
+  std::map<kafka::TopicPartition, Partition> partitions_;
   std::map<kafka::BrokerId, sim::EventId> registered_;
 };
 

@@ -65,12 +65,12 @@ class GroupHazards : public HazardWatch {
   }
 
  private:
-  using Place = std::pair<std::string, std::string>;  // group and partition
+  using Place = std::pair<std::string, kafka::TopicPartition>;  // group and partition
 
   struct Group {
     sim::EventId assigned{};   // its last rebalance
     sim::EventId inherited{};  // since then, a restarted member got its old partitions
-    std::set<std::string> partitions{};
+    std::set<kafka::TopicPartition> partitions{};
   };
   struct OldOffset {
     kafka::Offset offset;
@@ -88,7 +88,7 @@ class GroupHazards : public HazardWatch {
       if (const auto old = position_epochs_[place])
         old_offsets_.try_emplace(place, OldOffset{commit->offset, *old});
     } else if (const auto* set = event.as<kafka::client::PositionSet>()) {
-      const Place place{set->group, to_string(set->partition)};
+      const Place place{set->group, set->partition};
       position_epochs_[place].reset();
       const auto old = old_offsets_.find(place);
       if (old != old_offsets_.end())
@@ -114,7 +114,7 @@ class GroupHazards : public HazardWatch {
       const auto& [grown, partitions] = growth;
       if (grown < group.assigned || group.inherited < grown) continue;
       for (std::int32_t index = 0; index < partitions; ++index) {
-        const auto partition = format("{}-{}", topic, index);
+        const kafka::TopicPartition partition{topic, index};
         if (!group.partitions.contains(partition) && names(violation, partition))
           return {
               &excuses::unseen_growth,
@@ -128,7 +128,7 @@ class GroupHazards : public HazardWatch {
   std::map<std::string, sim::EventId> restarts_;                          // by node
   std::map<std::string, std::pair<sim::EventId, std::int32_t>> growths_;  // by topic
   std::map<std::string, Group> groups_;
-  std::map<std::string, kafka::LeaderEpoch> epochs_;  // by partition
+  std::map<kafka::TopicPartition, kafka::LeaderEpoch> epochs_;
   std::map<Place, kafka::Offset> committed_;
   std::map<Place, OldOffset> old_offsets_;
   // For a position in a deleted partition: the last epoch of that partition.

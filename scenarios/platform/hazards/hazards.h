@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "harness/scenario/checker.h"
+#include "models/protocol/ids.h"
 
 namespace logquake::scenario::hazards {
 
@@ -21,6 +22,10 @@ inline bool names(const report::Violation& violation, std::string_view name) {
     const auto slash = subject.rfind('/');
     return subject.substr(0, slash) == name || subject.substr(slash + 1) == name;
   });
+}
+
+inline bool names(const report::Violation& violation, const kafka::TopicPartition& partition) {
+  return names(violation, to_string(partition));
 }
 
 }  // namespace logquake::scenario::hazards

@@ -115,7 +115,7 @@ class ReplicaHazards : public HazardWatch {
     }
   }
 
-  CachedMap<std::string, Partition> partitions_;
+  CachedMap<kafka::TopicPartition, Partition> partitions_;
   std::map<kafka::BrokerId, sim::EventId> flips_;
   std::map<kafka::BrokerId, sim::EventId> drops_;
   bool has_moves_ = false;

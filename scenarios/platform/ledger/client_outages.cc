@@ -51,9 +51,8 @@ void ApplicationTroubles::on_fact(const sim::TraceEvent& event) {
     if (error && failed->error != traffic::injected_error && !kafka::is_retriable(*error))
       add(event, excuses::failed_write,
           Phrase("a batch of program {} for topic {} was rejected with {}", failed->program,
-                 topic_of(failed->partition), failed->error),
-          {causes::client_error, failed->error},
-          {report::topic_scope(topic_of(failed->partition))});
+                 failed->partition.topic, failed->error),
+          {causes::client_error, failed->error}, {report::topic_scope(failed->partition.topic)});
   }
 }
 

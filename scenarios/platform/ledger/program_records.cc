@@ -102,14 +102,14 @@ void ProgramRecords::on_traffic(const traffic::Process& process, const sim::Trac
     auto& commits = readings_[failed->partition][process.program].commits;
     if (!commits.empty() && commits.back().first == failed->offset) commits.pop_back();
   } else if (const auto* sent = event.as<traffic::ProduceSent>()) {
-    targets_.emplace(process.program, topic_of(sent->partition));
+    targets_.emplace(process.program, sent->partition.topic);
     if (sent->acks != 0) open_sends_[process.number] = event.at;
   } else if (event.as<traffic::ProduceAcknowledged>() != nullptr) {
     open_sends_.erase(process.number);
   } else if (const auto* rejected = event.as<traffic::ProduceFailed>()) {
     open_sends_.erase(process.number);
     failed_sends_.push_back(
-        {topic_of(rejected->partition), rejected->error, rejected->batch, event.id});
+        {rejected->partition.topic, rejected->error, rejected->batch, event.id});
   } else if (event.as<traffic::SqlWritten>() != nullptr) {
     targets_.emplace(process.program, "");
   }
@@ -168,9 +168,8 @@ std::vector<report::Flow> ProgramRecords::flows(const std::vector<RecordFates>& 
   for (const auto& [partition, readers] : readings_) {
     for (const auto& [program, reading] : readers) {
       // It restores state from a changelog, and does not read what it writes afterwards.
-      const bool is_own =
-          reading.commits.empty() && targets_.contains({program, topic_of(partition)});
-      if (!reading.starts.empty() && !is_own) ends.emplace(topic_of(partition), program);
+      const bool is_own = reading.commits.empty() && targets_.contains({program, partition.topic});
+      if (!reading.starts.empty() && !is_own) ends.emplace(partition.topic, program);
     }
   }
   std::vector<report::Flow> all;
@@ -277,7 +276,7 @@ bool ProgramRecords::holds(const PartitionRecords& records, RecordNumber number,
 }
 
 const std::pair<const std::string, ProgramRecords::Reading>* ProgramRecords::reader_of(
-    const std::string& partition, const std::string& target) const {
+    const kafka::TopicPartition& partition, const std::string& target) const {
   const auto found = readings_.find(partition);
   if (found == readings_.end()) return nullptr;
   const auto& readers = found->second;
@@ -290,12 +289,12 @@ const std::pair<const std::string, ProgramRecords::Reading>* ProgramRecords::rea
 
 bool ProgramRecords::passes_on(const std::string& topic, const std::string& target) const {
   return std::ranges::any_of(readings_, [&](const auto& each) {
-    return topic_of(each.first) == topic &&
+    return each.first.topic == topic &&
            targets_.contains({reader_name(each.first, target), target});
   });
 }
 
-std::string ProgramRecords::reader_name(const std::string& partition,
+std::string ProgramRecords::reader_name(const kafka::TopicPartition& partition,
                                         const std::string& target) const {
   const auto* reader = reader_of(partition, target);
   return reader == nullptr ? "" : reader->first;
@@ -434,11 +433,11 @@ std::optional<ProgramRecords::Cause> ProgramRecords::passed_on(const std::string
   for (const auto& [partition, send] : stored_sends_) {
     const auto readers = readings_.find(partition);
     if (processes_->all()[send.process].program != program || send.at < at - close ||
-        send.at > at + close || readers == readings_.end() || topic_of(partition) == target)
+        send.at > at + close || readers == readings_.end() || partition.topic == target)
       continue;
     return Cause{Phrase("program {} sent a record to {} at that time, and program {} reads it; add "
                         "a `leads-to` from that topic to find the cause",
-                        program, topic_of(partition), readers->second.begin()->first),
+                        program, partition.topic, readers->second.begin()->first),
                  {send.fact}};
   }
   return std::nullopt;

@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "models/protocol/ids.h"
 #include "models/protocol/record.h"
 #include "scenarios/kafka/ledger/read_count.h"
 #include "scenarios/kafka/ledger/record_fates.h"
@@ -81,7 +82,7 @@ class ProgramRecords {
   const std::vector<Call>& calls() const { return calls_; }
   const std::vector<FailedSend>& failed_sends() const { return failed_sends_; }
   /// The program that reads the partition on its way to `target`; empty where none does, or several.
-  std::string reader_name(const std::string& partition, const std::string& target) const;
+  std::string reader_name(const kafka::TopicPartition& partition, const std::string& target) const;
   /// Whether a program reads the topic and writes to `target`.
   bool passes_on(const std::string& topic, const std::string& target) const;
   /// From each topic to each program that reads it: whether the records were fetched.
@@ -154,17 +155,18 @@ class ProgramRecords {
   void on_answer(const CallAnswered& answer, const sim::TraceEvent& event);
   void on_traffic(const traffic::Process& process, const sim::TraceEvent& event);
   /// Null where no program fits, or several do.
-  const std::pair<const std::string, Reading>* reader_of(const std::string& partition,
+  const std::pair<const std::string, Reading>* reader_of(const kafka::TopicPartition& partition,
                                                          const std::string& target) const;
 
   sim::SharedView<traffic::Processes> processes_;
-  std::map<std::string, std::map<std::string, Reading>> readings_;  // by partition and program
-  std::set<std::pair<std::string, std::string>> targets_;           // program and what it writes to
+  std::map<kafka::TopicPartition, std::map<std::string, Reading>>
+      readings_;                                           // by partition and program
+  std::set<std::pair<std::string, std::string>> targets_;  // program and what it writes to
   std::map<sim::EventId, std::optional<Step>>
       writes_;  // all appends and commits; nothing: of others
-  std::vector<std::pair<std::string, Step>> stored_sends_;    // with their partitions
-  std::map<std::size_t, traffic::SqlFailures> sql_failures_;  // by process
-  std::map<std::size_t, Instant> open_sends_;                 // likewise
+  std::vector<std::pair<kafka::TopicPartition, Step>> stored_sends_;  // with their partitions
+  std::map<std::size_t, traffic::SqlFailures> sql_failures_;          // by process
+  std::map<std::size_t, Instant> open_sends_;                         // likewise
   std::vector<Request> requests_;
   std::vector<Call> calls_;
   std::vector<FailedSend> failed_sends_;

@@ -63,14 +63,18 @@ class PlatformStateView : public StateView {
     state.controller = controller && cluster_->has_controller() ? broker_node(*controller) : "";
     state.quorum = plan_.cluster.release.features.kraft ? kraft_.members() : zookeeper_;
     state.groups = sight_.groups();
-    for (const auto& [group, offsets] : committed_) state.groups[group].committed = offsets;
+    for (const auto& [group, offsets] : committed_) {
+      auto& shown = state.groups[group].committed;
+      shown.clear();
+      for (const auto& [partition, offset] : offsets) shown[to_string(partition)] = offset;
+    }
     state.connectors = sight_.connectors();
     if (std::exchange(are_tables_stale_, false)) update_tables(state);
   }
 
  private:
-  bool is_internal(const std::string& partition) const {
-    return internal_topics_.contains(std::string(topic_part(partition)));
+  bool is_internal(const kafka::TopicPartition& partition) const {
+    return internal_topics_.contains(partition.topic);
   }
 
   void track_zookeeper(const sim::TraceEvent& event) {
@@ -103,12 +107,12 @@ class PlatformStateView : public StateView {
   /// A new coordinator may lack commits. One that it has but nobody acknowledged does not count.
   void keep_only_loaded(const kafka::GroupsLoaded& fact) {
     const auto partitions = std::ranges::count_if(cluster_->partitions(), [](const auto& each) {
-      return topic_part(each.first) == kafka::offsets_topic;
+      return each.first.topic == kafka::offsets_topic;
     });
     if (partitions == 0) return;
     for (auto& [group, offsets] : committed_) {
-      const auto home = kafka::partition_of_group(group, static_cast<std::int32_t>(partitions));
-      if (fact.partition != format("{}-{}", kafka::offsets_topic, home)) continue;
+      const auto home = kafka::offsets_partition(group, static_cast<std::int32_t>(partitions));
+      if (fact.partition != home) continue;
       for (auto& [partition, offset] : offsets) {
         std::int64_t left = -1;
         for (const auto& each : fact.loaded) {
@@ -122,10 +126,12 @@ class PlatformStateView : public StateView {
 
   void update_partitions(PlatformState& state) {
     const auto& known = cluster_->partitions();
-    std::erase_if(state.partitions, [&](const auto& each) { return !known.contains(each.first); });
+    std::erase_if(state.partitions, [&](const auto& each) {
+      return !known.contains(*kafka::parse_topic_partition(each.first));
+    });
     for (const auto& [name, partition] : known) {
       if (is_internal(name)) continue;
-      auto& shown = state.partitions[name];
+      auto& shown = state.partitions[to_string(name)];
       const auto leader = cluster_->leader_of(name);
       shown.leader = leader ? broker_node(*leader) : "";
       shown.leader_epoch = partition.epoch.value();
@@ -136,7 +142,7 @@ class PlatformStateView : public StateView {
     }
   }
 
-  void update_replicas(const std::string& name, PlatformState::Partition& shown) {
+  void update_replicas(const kafka::TopicPartition& name, PlatformState::Partition& shown) {
     std::map<std::string, PlatformState::Replica> replicas;
     const auto& logs = history_->logs().partitions();
     if (const auto found = logs.find(name); found != logs.end()) {
@@ -177,7 +183,8 @@ class PlatformStateView : public StateView {
   ledger::Databases databases_;
   ReplicaContents contents_;
   std::map<std::string, PlatformState::QuorumMember> zookeeper_;
-  std::map<std::string, std::map<std::string, std::int64_t>> committed_;  // by group and partition
+  std::map<std::string, std::map<kafka::TopicPartition, std::int64_t>>
+      committed_;  // by group and partition
   sim::EventId last_change_{};
   bool are_tables_stale_ = true;
 };

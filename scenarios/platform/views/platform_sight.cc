@@ -36,15 +36,15 @@ SightTable partition_table(const ClusterView& cluster) {
     for (const auto broker : partition.isr) isr.push_back(broker_node(broker));
     const auto leader = cluster.leader_of(name);
     table.rows.push_back(
-        {{name, leader ? broker_node(*leader) : "none", joined(isr),
+        {{to_string(name), leader ? broker_node(*leader) : "none", joined(isr),
           format("{}", partition.replicas), format("{}", partition.high_watermark.value())},
          unsettled.contains(name)});
   }
   return table;
 }
 
-bool holds_user_records(std::string_view partition) {
-  const auto topic = topic_part(partition);
+bool holds_user_records(const kafka::TopicPartition& partition) {
+  const auto topic = partition.topic;
   return !topic.starts_with("__") && topic != "connect-configs" && topic != "connect-offsets" &&
          topic != "connect-status";
 }
@@ -101,7 +101,7 @@ void PlatformSight::track_totals(const sim::TraceEvent& event) {
     if (batch->as_leader && holds_user_records(batch->partition))
       produced_ += batch->last_offset.value() - batch->base_offset.value() + 1;
   } else if (const auto* delivered = event.as<kafka::client::RecordDelivered>()) {
-    if (delivered->group.empty() || !holds_user_records(to_string(delivered->partition))) return;
+    if (delivered->group.empty() || !holds_user_records(delivered->partition)) return;
     simulated_groups_.insert(delivered->group);
     ++consumed_;
   } else if (const auto* commit = event.as<kafka::OffsetCommitted>()) {

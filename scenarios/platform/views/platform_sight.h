@@ -9,6 +9,7 @@
 
 #include "harness/endpoint/sight.h"
 #include "harness/scenario/platform_state.h"
+#include "models/protocol/ids.h"
 #include "scenarios/kafka/views/cluster_view.h"
 #include "sim/trace/fact.h"
 
@@ -27,7 +28,7 @@ class PlatformSight {
   struct Group {
     std::string state = "Empty";
     std::size_t members = 0;
-    std::map<std::string, kafka::Offset> committed{};  // by partition
+    std::map<kafka::TopicPartition, kafka::Offset> committed{};
   };
   struct Connector {
     std::string state = "UNASSIGNED";
@@ -48,7 +49,7 @@ class PlatformSight {
   std::map<std::string, std::string> problems_;        // by server; empty for a healthy one
   std::map<std::string, std::int64_t> registrations_;  // the zxid of each znode in /brokers/ids
   std::set<std::string> zookeeper_clients_;            // nodes that are connected
-  std::map<std::string, std::vector<kafka::BrokerId>> replicas_;  // by partition
+  std::map<kafka::TopicPartition, std::vector<kafka::BrokerId>> replicas_;
 
   std::set<std::string> simulated_groups_;
   std::int64_t produced_ = 0;

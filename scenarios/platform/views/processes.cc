@@ -95,7 +95,7 @@ const Process* Processes::on(std::string_view machine) const {
 }
 
 const Process* Processes::writer_of(const sim::TraceEvent& event) const {
-  const auto look_up = [this](const std::map<Key, std::size_t>& writers, const Key& key) {
+  const auto look_up = [this]<class Map>(const Map& writers, const typename Map::key_type& key) {
     const auto found = writers.find(key);
     return found == writers.end() ? nullptr : &all_[found->second];
   };
@@ -106,7 +106,8 @@ const Process* Processes::writer_of(const sim::TraceEvent& event) const {
   return nullptr;
 }
 
-std::int64_t Processes::committed(const std::string& group, const std::string& partition) const {
+std::int64_t Processes::committed(const std::string& group,
+                                  const kafka::TopicPartition& partition) const {
   const auto found = committed_.find({group, partition});
   return found == committed_.end() ? -1 : found->second;
 }

@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "models/protocol/ids.h"
 #include "sim/base/phrase.h"
 #include "sim/trace/trace.h"
 
@@ -33,7 +34,7 @@ struct Process {
   Phrase ending{};  // "was killed", "exited"; empty while it runs
   sim::EventId end_fact{};
   Instant ended_at{};
-  std::map<std::string, Reading> readings{};  // by partition
+  std::map<kafka::TopicPartition, Reading> readings{};
   std::string unsynced_files{};  // that lost changes when the power failed during or after it
   sim::EventId unsynced_fact{};
   std::string reset_file{};  // the first that it wrote outside the volumes, except logs
@@ -52,7 +53,7 @@ class Processes {
   /// Whose rows or non-transactional batch a server stores with this event, or null.
   const Process* writer_of(const sim::TraceEvent& event) const;
   /// As far as coordinators and programs have shown it; -1 for none.
-  std::int64_t committed(const std::string& group, const std::string& partition) const;
+  std::int64_t committed(const std::string& group, const kafka::TopicPartition& partition) const;
   std::optional<Instant> healed_at() const { return healed_at_; }
   bool has_had_faults() const { return has_had_faults_; }
   /// Before the first fault, and after healing.
@@ -66,13 +67,13 @@ class Processes {
   void on_traffic(Process& process, const sim::TraceEvent& event);
   void end(std::string_view machine, Phrase how, const sim::TraceEvent& event);
 
-  using Key = std::pair<std::string, std::int64_t>;
-
   std::vector<Process> all_;
   std::map<std::string, std::size_t, std::less<>> latest_;
-  std::map<Key, std::size_t> connections_;  // by database server and connection
-  std::map<Key, std::size_t> batches_;      // by partition and CRC
-  std::map<std::pair<std::string, std::string>, std::int64_t> committed_;
+  std::map<std::pair<std::string, std::int64_t>, std::size_t>
+      connections_;  // by database server and connection
+  std::map<std::pair<kafka::TopicPartition, std::int64_t>, std::size_t>
+      batches_;  // by partition and CRC
+  std::map<std::pair<std::string, kafka::TopicPartition>, std::int64_t> committed_;
   std::map<std::size_t, decltype(committed_)> in_transaction_;  // by process
   std::map<std::string, Instant> last_power_loss_;              // by machine
   std::optional<Instant> healed_at_;

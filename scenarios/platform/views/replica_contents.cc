@@ -21,7 +21,7 @@ void ReplicaContents::add(const kafka::BatchAppended& appended) {
                              .is_marker = is_marker});
 }
 
-void ReplicaContents::update(const std::string& partition, kafka::BrokerId broker,
+void ReplicaContents::update(const kafka::TopicPartition& partition, kafka::BrokerId broker,
                              const ReplicaLog& log, PlatformState::Replica& state) {
   auto& copied = copied_[{partition, broker}];
   const auto batch_at = [&log](std::size_t index) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "harness/scenario/platform_state.h"
+#include "models/protocol/ids.h"
 #include "scenarios/kafka/views/replica_logs.h"
 
 namespace logquake::scenario {
@@ -18,7 +19,7 @@ class ReplicaContents {
   void add(const kafka::BatchAppended& appended);
   /// `state` is what the last call for this replica has left. While a log only grows, the cost is
   /// that of its new batches.
-  void update(const std::string& partition, kafka::BrokerId broker, const ReplicaLog& log,
+  void update(const kafka::TopicPartition& partition, kafka::BrokerId broker, const ReplicaLog& log,
               PlatformState::Replica& state);
 
  private:
@@ -28,10 +29,10 @@ class ReplicaContents {
     sim::EventId last{};
   };
   /// By partition, base offset and digest: followers store the same bytes as their leader.
-  std::map<std::tuple<std::string, kafka::Offset, std::uint32_t>,
+  std::map<std::tuple<kafka::TopicPartition, kafka::Offset, std::uint32_t>,
            std::vector<PlatformState::LogRecord>>
       batches_;
-  std::map<std::pair<std::string, kafka::BrokerId>, Copied> copied_;
+  std::map<std::pair<kafka::TopicPartition, kafka::BrokerId>, Copied> copied_;
 };
 
 }  // namespace logquake::scenario

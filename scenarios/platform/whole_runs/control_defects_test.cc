@@ -210,7 +210,7 @@ bool obeys_an_order_for_its_earlier_life(Defects defects) {
     story.network().heal_all();
     client.node().sleep_for(30s);
     for (const auto& became : story.seen.leaderships) {
-      if (became.partition == "t-0" && became.leader == others[0]) obeyed = true;
+      if (became.partition == TopicPartition{"t", 0} && became.leader == others[0]) obeyed = true;
     }
     EXPECT_EQ(story.seen.registrations[others[0]], 2);
     EXPECT_EQ(story.seen.elections.back().leader, others[1]);
@@ -309,7 +309,8 @@ int leaders_that_were_overlooked(Defects defects) {
     EXPECT_EQ(story.seen.controllers, (std::vector{controller, other}));
 
     std::map<std::string, BrokerId> stored;
-    for (const auto& elected : story.seen.elections) stored[elected.partition] = elected.leader;
+    for (const auto& elected : story.seen.elections)
+      stored[to_string(elected.partition)] = elected.leader;
     const auto told = client.describe("t");
     ASSERT_TRUE(told.has_value());
     for (const auto& entry : told->partitions) {

@@ -45,13 +45,13 @@ class DeadEnds : PlatformAtEnd {
         found_.push_back(dead_end(each, *reason.entry, reason.why, scopes));
     }
   }
-  void explain_partition(std::string_view kind, const std::string& partition,
+  void explain_partition(std::string_view kind, const kafka::TopicPartition& partition,
                          const Reason& reason) {
-    explain(kind, partition, reason, {report::topic_scope(topic_of(partition))});
+    explain(kind, to_string(partition), reason, {report::topic_scope(partition.topic)});
   }
   void explain(const GroupBehind& group, const Reason& reason) {
     explain(pending_group, format("{}/{}", group.group, group.partition), reason,
-            {report::group_scope(group.group), report::topic_scope(topic_of(group.partition))});
+            {report::group_scope(group.group), report::topic_scope(group.partition.topic)});
   }
   void explain(const RowTracker& table, const Reason& reason) {
     const auto& route = table.route();
@@ -68,7 +68,7 @@ class DeadEnds : PlatformAtEnd {
       const auto why = Phrase("its in-sync replicas ({}) are permanently down", members);
       const auto closed =
           Reason::by(excuses::isr_is_gone, Phrase("{} is offline: {}", partition, why));
-      closed_.try_emplace(topic_of(partition), closed);
+      closed_.try_emplace(partition.topic, closed);
       block(closed);
       explain_partition(pending_replicas, partition, Reason::by(excuses::isr_is_gone, why));
       for (const auto& each : behind) {
@@ -204,14 +204,14 @@ class DeadEnds : PlatformAtEnd {
           Reason::by(*excuse->entry, Phrase("{} accepts no writes: {}", partition, excuse->why));
       of_refused_rows(partition, closed);
       of_sinks_without_coordinator(partition, closed);
-      of_captures(topic_of(partition), closed);
-      closed_.try_emplace(topic_of(partition), closed);
+      of_captures(partition.topic, closed);
+      closed_.try_emplace(partition.topic, closed);
       block(closed);
     }
   }
 
   // A group cannot finish a rebalance while its offsets partition accepts no writes.
-  void of_sinks_without_coordinator(const std::string& partition, const Reason& reason) {
+  void of_sinks_without_coordinator(const kafka::TopicPartition& partition, const Reason& reason) {
     const auto is_blocked = [&](const std::string& topic) {
       return std::ranges::any_of(plan.sinks, [&](const CopyingSink& sink) {
         return sink.tables.contains(topic) &&
@@ -219,7 +219,7 @@ class DeadEnds : PlatformAtEnd {
       });
     };
     for (const auto& [read, line] : view.sinks_behind(plan.folded_topics)) {
-      if (is_blocked(topic_of(read))) explain_partition(pending_sink, read, reason);
+      if (is_blocked(read.topic)) explain_partition(pending_sink, read, reason);
     }
     for (const auto& table : rows) {
       std::int64_t count = 0;
@@ -265,9 +265,9 @@ class DeadEnds : PlatformAtEnd {
   }
 
   // Rows that wait for a partition whose followers have stopped for good.
-  void of_refused_rows(const std::string& partition, const CleanHistory::Excuse& excuse) {
+  void of_refused_rows(const kafka::TopicPartition& partition, const CleanHistory::Excuse& excuse) {
     for (const auto& table : rows) {
-      if (table->topic() != topic_of(partition) || !obstacles.of_topic(table->topic())) continue;
+      if (table->topic() != partition.topic || !obstacles.of_topic(table->topic())) continue;
       std::int64_t count = 0;
       const auto missing = table->missing(std::numeric_limits<std::size_t>::max(), count);
       // What the leader has above its high watermark nobody may read.
@@ -286,7 +286,7 @@ class DeadEnds : PlatformAtEnd {
   // A replica that compacted records and then lost those that had replaced them has a log that
   // ends with nothing: no reader gets there before somebody writes again.
   void of_compacted_ends() {
-    const auto why = [](const std::string& partition) {
+    const auto why = [](const kafka::TopicPartition& partition) {
       return Phrase(
           "the leader of {} compacted its last records away, then lost the newer records that "
           "replaced them",
@@ -299,7 +299,7 @@ class DeadEnds : PlatformAtEnd {
     for (const auto& [partition, state] : view.partitions()) {
       if (is_compacted_from(partition, state.high_watermark - 1)) {
         const auto reason = Reason::by(excuses::compacted_end, why(partition));
-        explain(pending_final_read, {}, reason, {report::topic_scope(topic_of(partition))});
+        explain(pending_final_read, {}, reason, {report::topic_scope(partition.topic)});
         block(reason);
       }
       if (unsettled_.contains(partition) && only_lack_compacted_end(partition, state))
@@ -308,7 +308,7 @@ class DeadEnds : PlatformAtEnd {
     }
   }
   /// Nor does a follower get there that a restart has put back to its last record.
-  bool only_lack_compacted_end(const std::string& partition,
+  bool only_lack_compacted_end(const kafka::TopicPartition& partition,
                                const ClusterView::Partition& state) const {
     const auto logged = logs.partitions().find(partition);
     if (logged == logs.partitions().end()) return false;
@@ -324,7 +324,7 @@ class DeadEnds : PlatformAtEnd {
     }
     return held_up > 0 && std::ssize(state.isr) + held_up + absent >= state.replicas;
   }
-  bool is_compacted_from(const std::string& partition, kafka::Offset offset) const {
+  bool is_compacted_from(const kafka::TopicPartition& partition, kafka::Offset offset) const {
     const auto* log = logs.find(partition, view.partitions().at(partition).leader);
     if (log == nullptr || offset >= log->end || log->first_cut_at(offset) != log->batches.end())
       return false;
@@ -335,8 +335,8 @@ class DeadEnds : PlatformAtEnd {
     return compacted.lower_bound(kept_to) != compacted.lower_bound(log->end);
   }
 
-  std::map<std::string, std::vector<kafka::BrokerId>> orphaned_;
-  std::map<std::string, Phrase> unsettled_;
+  std::map<kafka::TopicPartition, std::vector<kafka::BrokerId>> orphaned_;
+  std::map<kafka::TopicPartition, Phrase> unsettled_;
   // Topics with a partition that takes no records for good, and why.
   std::map<std::string, Reason> closed_;
   std::vector<DeadEnd> found_;

@@ -22,7 +22,7 @@ class IdleParts {
  public:
   explicit IdleParts(const LoadAtEnd& load) : load_(load) {
     for (const auto& [partition, state] : load.view.partitions()) {
-      const auto topic = topic_of(partition);
+      const auto topic = partition.topic;
       if (state.high_watermark > kafka::Offset{} && !topic.starts_with("__"))
         written_.insert(topic);
       if (state.has_had_records) once_written_.insert(topic);
@@ -100,7 +100,7 @@ class IdleParts {
     }
     misnamed(Phrase("the sink {}", sink.connector), topics);
     for (const auto& [partition, line] : load_.view.sinks_behind(load_.plan.uncompared)) {
-      const auto topic = topic_of(partition);
+      const auto topic = partition.topic;
       if (!sink.tables.contains(topic)) continue;
       const auto obstacle = load_.obstacles.of_sink_lag(topic);
       lines_.push_back(line + said(obstacle ? obstacle->why : ""));
@@ -152,7 +152,7 @@ class IdleParts {
   bool has_skipped(const std::string& group, const std::vector<std::string>& topics) const {
     return !load_.plan.has_former_defaults &&
            std::ranges::any_of(load_.view.partitions(), [&](const auto& each) {
-             return std::ranges::count(topics, topic_of(each.first)) > 0 &&
+             return std::ranges::count(topics, each.first.topic) > 0 &&
                     load_.view.committed(group, each.first) > kafka::Offset{};
            });
   }

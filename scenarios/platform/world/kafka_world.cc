@@ -216,7 +216,7 @@ std::vector<report::LinkStatus> KafkaWorld::links() const {
   auto all = connect_.obstacles().links();
   // No flow shows the lag of a sink whose records repeat rows that it has written, as with mode=bulk.
   for (const auto& [partition, line] : cluster_.view().sinks_behind(plan_.uncompared)) {
-    const auto reads_it = [topic = topic_of(partition)](const CopyingSink& sink) {
+    const auto reads_it = [topic = partition.topic](const CopyingSink& sink) {
       return sink.tables.contains(topic);
     };
     if (std::ranges::count_if(plan_.sinks, reads_it) != 1) continue;

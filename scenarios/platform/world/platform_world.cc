@@ -20,10 +20,10 @@ namespace logquake::scenario {
 namespace {
 
 /// Whether a hanging transaction in `partition` blocks the reading, restoring or OffsetFetch that is pending.
-bool waits_behind(const std::string& partition, const Pending& waiting) {
+bool waits_behind(const kafka::TopicPartition& partition, const Pending& waiting) {
   const bool is_streams = waiting.clause == "S-INV-1" || waiting.clause == "S-INV-2";
-  const auto topic = topic_part(partition);
-  return (!partition.empty() && waiting.partition == partition) ||
+  const auto topic = partition.topic;
+  return (!partition.empty() && waiting.partition == to_string(partition)) ||
          (is_streams && topic.ends_with("-changelog")) ||
          ((is_streams || waiting.clause == "S-INV-52") && topic == kafka::offsets_topic);
 }
@@ -88,7 +88,10 @@ class PlatformWorld : public CompositeWorld {
       if (open.clause != "K-INV-91" || hangs == below.end() || cause != below.end()) continue;
       for (const auto& world : own_) {
         for (const auto& waiting : world->pending()) {
-          if (waits_behind(open.subject, waiting)) all.push_back(hangs->about(waiting));
+          if (waits_behind(
+                  kafka::parse_topic_partition(open.subject).value_or(kafka::TopicPartition{}),
+                  waiting))
+            all.push_back(hangs->about(waiting));
         }
       }
     }

@@ -54,18 +54,18 @@ class Script {
     return *this;
   }
   Script& fetch(std::int64_t offset, const std::string& node = "app-1") {
-    return add(Fetched{"app", "in-0", offset, offset}, node);
+    return add(Fetched{"app", {"in", 0}, offset, offset}, node);
   }
   Script& commit(std::int64_t offset, const std::string& node = "app-1") {
-    add(CommitSent{"app", "g", "in-0", offset}, node);
-    add(kafka::OffsetCommitted{"g", "in-0", {}, kafka::Offset(offset)}, "broker-1");
-    return add(CommitAcknowledged{"app", "g", "in-0", offset}, node);
+    add(CommitSent{"app", "g", {"in", 0}, offset}, node);
+    add(kafka::OffsetCommitted{"g", {"in", 0}, {}, kafka::Offset(offset)}, "broker-1");
+    return add(CommitAcknowledged{"app", "g", {"in", 0}, offset}, node);
   }
   Script& send(const std::string& transactional_id = "") {
-    return add(ProduceSent{"app", "out-0", 1, -1, transactional_id, batch_});
+    return add(ProduceSent{"app", {"out", 0}, 1, -1, transactional_id, batch_});
   }
-  Script& send_with_acks_0() { return add(ProduceSent{"app", "out-0", 1, 0, "", batch_}); }
-  Script& store(const std::string& partition) {
+  Script& send_with_acks_0() { return add(ProduceSent{"app", {"out", 0}, 1, 0, "", batch_}); }
+  Script& store(const kafka::TopicPartition& partition) {
     kafka::BatchAppended appended;
     appended.partition = partition;
     appended.as_leader = true;
@@ -76,7 +76,7 @@ class Script {
     advanced.offset = kafka::Offset(1);
     return add(appended, "broker-1").add(advanced, "broker-1");
   }
-  Script& write(const std::string& value, const std::string& partition = "out-0") {
+  Script& write(const std::string& value, const kafka::TopicPartition& partition = {"out", 0}) {
     batch_ = batch_with(value);
     return add(ProduceSent{"app", partition, 1, -1, "", batch_}).store(partition);
   }
@@ -153,23 +153,24 @@ TEST(ProgramSends, ReportsAnUnstoredSendWithAcks0) {
 }
 
 TEST(ProgramSends, IgnoresSendsThatAreStoredOrRedone) {
-  EXPECT_EQ(Script(lost_sends()).send_with_acks_0().store("out-0").found(), "");
+  EXPECT_EQ(Script(lost_sends()).send_with_acks_0().store({"out", 0}).found(), "");
   EXPECT_EQ(Script(lost_sends()).fetch(0).send_with_acks_0().kill().found(), "");
-  EXPECT_EQ(Script(lost_sends()).fetch(0).send().store("out-1").send().commit(1).found(), "");
+  EXPECT_EQ(Script(lost_sends()).fetch(0).send().store({"out", 1}).send().commit(1).found(), "");
   EXPECT_EQ(Script(lost_sends()).fetch(0).fetch(1).send().commit(1).kill().found(), "");
   EXPECT_EQ(Script(lost_sends()).fetch(0).send().fetch(0).commit(1).found(), "");
 }
 
 TEST(ProgramSends, IgnoresARejectedSendThatIsReplaced) {
-  const auto after_rejection = [](const std::string& partition, const std::string& value) {
+  const auto after_rejection = [](const kafka::TopicPartition& partition,
+                                  const std::string& value) {
     Script script(lost_sends());
-    script.fetch(0).send().add(ProduceFailed{"app", "out-0", "UNKNOWN_SERVER_ERROR"});
+    script.fetch(0).send().add(ProduceFailed{"app", {"out", 0}, "UNKNOWN_SERVER_ERROR"});
     return script.write(value, partition).commit(1).found();
   };
 
-  EXPECT_EQ(after_rejection("in.DLT-0", "first"), "");
-  EXPECT_EQ(after_rejection("out-0", "with a new timestamp"), "");
-  EXPECT_EQ(after_rejection("audit-0", "first"), "program.lost-send");
+  EXPECT_EQ(after_rejection({"in.DLT", 0}, "first"), "");
+  EXPECT_EQ(after_rejection({"out", 0}, "with a new timestamp"), "");
+  EXPECT_EQ(after_rejection({"audit", 0}, "first"), "program.lost-send");
 }
 
 TEST(ProgramZombies, ReportsAWriteAfterATakeover) {
@@ -218,29 +219,30 @@ TEST(ProgramRebalances, IgnoresFaultsAndScaling) {
 }
 
 TEST(ProgramLag, ReportsRecordsThatAreNeverConsumed) {
-  EXPECT_EQ(Script(lasting_lag()).store("in-0").found(), "program.lasting-lag");
-  EXPECT_EQ(Script(lasting_lag()).store("in-0").fetch(0).commit(0).found(), "program.lasting-lag");
+  EXPECT_EQ(Script(lasting_lag()).store({"in", 0}).found(), "program.lasting-lag");
+  EXPECT_EQ(Script(lasting_lag()).store({"in", 0}).fetch(0).commit(0).found(),
+            "program.lasting-lag");
 }
 
 TEST(ProgramLag, CountsAReaderWithoutAGroupOnlyWhileItFollowsTheTopicOfOthers) {
   const auto open = std::make_shared<int>();
   const auto reading = [](const std::shared_ptr<int>& connection) {
     Script script(lasting_lag());
-    script.add(FetchStarted{"app", "out-0", 0, false, connection});
+    script.add(FetchStarted{"app", {"out", 0}, 0, false, connection});
     return script;
   };
 
-  EXPECT_EQ(reading(open).store("out-0").found(), "program.lasting-lag");
-  EXPECT_EQ(reading(nullptr).store("out-0").kill().found(), "program.lasting-lag");
-  EXPECT_EQ(reading(nullptr).store("out-0").found(), "");
+  EXPECT_EQ(reading(open).store({"out", 0}).found(), "program.lasting-lag");
+  EXPECT_EQ(reading(nullptr).store({"out", 0}).kill().found(), "program.lasting-lag");
+  EXPECT_EQ(reading(nullptr).store({"out", 0}).found(), "");
   EXPECT_EQ(reading(open).write("state").found(), "");
 }
 
 TEST(ProgramLag, IgnoresOnlyAnInjectedFailureOfTheLastCommit) {
   const auto after = [](std::string_view error) {
     Script script(lasting_lag());
-    script.store("in-0").fetch(0).add(CommitSent{"app", "g", "in-0", 1});
-    return script.add(CommitFailed{"app", "g", "in-0", 1, std::string(error)}).found();
+    script.store({"in", 0}).fetch(0).add(CommitSent{"app", "g", {"in", 0}, 1});
+    return script.add(CommitFailed{"app", "g", {"in", 0}, 1, std::string(error)}).found();
   };
 
   EXPECT_EQ(after(injected_error), "");
@@ -248,13 +250,14 @@ TEST(ProgramLag, IgnoresOnlyAnInjectedFailureOfTheLastCommit) {
 }
 
 TEST(ProgramLag, IgnoresAClusterThatHasNotRecovered) {
-  EXPECT_EQ(Script(lasting_lag()).store("in-0").found({"in-0 has no leader"}), "");
+  EXPECT_EQ(Script(lasting_lag()).store({"in", 0}).found({"in-0 has no leader"}), "");
 }
 
 TEST(ProgramLag, GoesByTheFetchesOfTheLatestProcessWithoutCommits) {
-  EXPECT_EQ(Script(lasting_lag()).store("in-0").fetch(0).found(), "");
-  EXPECT_EQ(Script(lasting_lag()).store("in-0").fetch(0).kill().add(ProgramStarted{"app"}).found(),
-            "program.lasting-lag");
+  EXPECT_EQ(Script(lasting_lag()).store({"in", 0}).fetch(0).found(), "");
+  EXPECT_EQ(
+      Script(lasting_lag()).store({"in", 0}).fetch(0).kill().add(ProgramStarted{"app"}).found(),
+      "program.lasting-lag");
 }
 
 TEST(ProgramTransactions, ReportsOneThatStaysOpenOrTimesOut) {

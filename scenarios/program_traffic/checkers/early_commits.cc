@@ -61,7 +61,7 @@ class EarlyCommits : public Checker {
       for (const auto& [partition, records] : partitions) {
         const auto end = std::min(records.end, processes_->committed(records.group, partition));
         if (end <= records.first ||
-            outputs_->count().complete_inputs.contains({process.program, topic_of(partition)}))
+            outputs_->count().complete_inputs.contains({process.program, partition.topic}))
           continue;
         report_finding(
             findings, excuses::program_early_commit,
@@ -70,7 +70,7 @@ class EarlyCommits : public Checker {
              Phrase("{} committed offset {} of {} and {} before it wrote anything for offset {}, "
                     "which was never fetched again",
                     process.machine, end, partition, process.ending, records.first),
-             {report::topic_scope(topic_of(partition)), report::group_scope(records.group)},
+             {report::topic_scope(partition.topic), report::group_scope(records.group)},
              end - records.first,
              {records.commit, process.end_fact}});
       }
@@ -96,7 +96,8 @@ class EarlyCommits : public Checker {
 
   sim::SharedView<Processes> processes_;
   sim::SharedView<AwaitedOutputs> outputs_;
-  std::map<std::size_t, std::map<std::string, Records>> unprocessed_;  // by process and partition
+  std::map<std::size_t, std::map<kafka::TopicPartition, Records>>
+      unprocessed_;                                         // by process and partition
   std::map<std::string, std::int64_t> commit_first_votes_;  // by program: for, minus against
   std::set<std::string> http_servers_;
 };

@@ -30,7 +30,7 @@ class LastingLag : public Checker {
                     report::Harm::outage,
                     Phrase("{} and {}", lag.line(),
                            is_running ? Phrase("makes no progress") : Phrase("no longer runs")),
-                    {report::topic_scope(topic_of(lag.partition))}};
+                    {report::topic_scope(lag.partition.topic)}};
       if (!lag.group.empty()) breach.scopes.push_back(report::group_scope(lag.group));
       report_finding(findings, excuses::program_lasting_lag, std::move(breach));
     }

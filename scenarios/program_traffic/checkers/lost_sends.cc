@@ -32,12 +32,12 @@ namespace {
 /// Topic, and digests of key and value: a retry may use another batch and another partition.
 using Content = std::tuple<std::string, std::int64_t, std::int64_t>;
 
-std::vector<Content> contents_of(const std::string& partition, ByteView bytes) {
+std::vector<Content> contents_of(const kafka::TopicPartition& partition, ByteView bytes) {
   std::vector<Content> contents;
   const auto batch = kafka::wire::decode(bytes);
   if (!batch) return contents;
   for (const auto& each : batch->records)
-    contents.emplace_back(topic_of(partition), kafka::client::digest_of(each.record.key),
+    contents.emplace_back(partition.topic, kafka::client::digest_of(each.record.key),
                           kafka::client::digest_of(each.record.value));
   return contents;
 }
@@ -96,12 +96,12 @@ class LostSends : public Checker {
  private:
   struct Send {
     std::size_t process = 0;
-    std::string partition;
+    kafka::TopicPartition partition;
     sim::EventId fact;
     Instant at;
     bool has_acks_0 = false;
     /// Which record caused it is unknown, so all that were fetched must be committed.
-    std::map<std::string, std::int64_t> inputs{};
+    std::map<kafka::TopicPartition, std::int64_t> inputs{};
     std::string error{};
   };
 

@@ -25,7 +25,7 @@ class OpenTransactions : public Checker {
     if (const auto* sent = event.as<ProduceSent>()) {
       const auto* process = processes_->on(event.node_name);
       if (process != nullptr && !sent->transactional_id.empty())
-        writers_[sent->transactional_id] = {process->number, topic_of(sent->partition), event.id};
+        writers_[sent->transactional_id] = {process->number, sent->partition.topic, event.id};
     } else if (const auto* changed = event.as<kafka::TransactionStateChanged>()) {
       const auto& id = changed->transactional_id;
       if (changed->to == "Ongoing") {

@@ -55,7 +55,8 @@ class ZombieWrites : public Checker {
   struct Member {
     std::string id;
     std::optional<sim::EventId> removal{};
-    std::string lost_partition{};  // another member has committed records that this one holds
+    kafka::TopicPartition
+        lost_partition{};  // another member has committed records that this one holds
     sim::EventId takeover{};
   };
 
@@ -97,8 +98,7 @@ class ZombieWrites : public Checker {
     for (const auto& [key, member] : members_) {
       if (key.first != writer.number || !member.removal || member.lost_partition.empty()) continue;
       const auto* batch = event.as<kafka::BatchAppended>();
-      const auto target =
-          batch != nullptr ? topic_of(batch->partition) : std::string(event.node_name);
+      const auto target = batch != nullptr ? batch->partition.topic : std::string(event.node_name);
       Breach breach{{},
                     report::Harm::duplicates,
                     Phrase("{} wrote to {} after it was removed from group {} and another member "
@@ -113,8 +113,9 @@ class ZombieWrites : public Checker {
   }
 
   sim::SharedView<Processes> processes_;
-  std::map<std::pair<std::size_t, std::string>, Member> members_;        // by process and group
-  std::map<std::pair<std::string, std::int64_t>, std::int64_t> values_;  // by partition and key
+  std::map<std::pair<std::size_t, std::string>, Member> members_;  // by process and group
+  std::map<std::pair<kafka::TopicPartition, std::int64_t>, std::int64_t>
+      values_;  // by partition and key
 };
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include <set>
 #include <string>
 
+#include "models/protocol/ids.h"
 #include "scenarios/common/link_history.h"
 #include "scenarios/platform/views/processes.h"
 #include "sim/trace/shared_view.h"
@@ -45,7 +46,7 @@ class Activity {
     std::optional<Instant> first_statement;
     bool was_disturbed = false;  // by a fault since then
     std::optional<Duration> last_rest;
-    std::set<std::string> unacknowledged;  // partitions
+    std::set<kafka::TopicPartition> unacknowledged;  // partitions
   };
 
   void on_traffic(const Process& process, const sim::TraceEvent& event);

@@ -51,7 +51,7 @@ CommittedLogs::Changes CommittedLogs::on_fact(const sim::TraceEvent& event) {
 CommittedLogs::Changes CommittedLogs::append(const kafka::BatchAppended& fact, sim::EventId id) {
   Changes changes;
   auto& partition = partitions_[fact.partition];
-  if (fact.partition.starts_with("__")) return changes;
+  if (fact.partition.topic.starts_with("__")) return changes;
   auto& tail = partition.uncommitted[fact.broker];
   tail.erase(tail.lower_bound(fact.base_offset), tail.end());  // it was truncated
   tail.erase(tail.begin(), tail.lower_bound(partition.end));
@@ -68,8 +68,9 @@ CommittedLogs::Changes CommittedLogs::append(const kafka::BatchAppended& fact, s
   return changes;
 }
 
-CommittedLogs::Changes CommittedLogs::advance(const std::string& name, kafka::BrokerId leader,
-                                              kafka::Offset end, Instant now) {
+CommittedLogs::Changes CommittedLogs::advance(const kafka::TopicPartition& name,
+                                              kafka::BrokerId leader, kafka::Offset end,
+                                              Instant now) {
   using enum LoggedRecord::State;
   Changes changes;
   auto& partition = partitions_[name];
@@ -105,12 +106,14 @@ CommittedLogs::Changes CommittedLogs::advance(const std::string& name, kafka::Br
   return changes;
 }
 
-const LoggedRecord* CommittedLogs::find(const std::string& partition, std::int64_t offset) const {
+const LoggedRecord* CommittedLogs::find(const kafka::TopicPartition& partition,
+                                        std::int64_t offset) const {
   const auto log = logs_.find(partition);
   return log != logs_.end() && log->second.contains(offset) ? &log->second.at(offset) : nullptr;
 }
 
-const LoggedRecord* CommittedLogs::next(const std::string& partition, std::int64_t offset) const {
+const LoggedRecord* CommittedLogs::next(const kafka::TopicPartition& partition,
+                                        std::int64_t offset) const {
   const auto log = logs_.find(partition);
   if (log == logs_.end()) return nullptr;
   const auto found = std::find_if(

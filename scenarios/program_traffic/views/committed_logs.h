@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "models/broker/storage_facts.h"
+#include "models/protocol/ids.h"
 #include "sim/base/phrase.h"
 #include "sim/trace/trace.h"
 
@@ -17,7 +18,7 @@ struct LoggedRecord {
   enum class State : std::uint8_t { visible, open, aborted };
 
   std::string id;  // its value, up to the first blank
-  std::string partition;
+  kafka::TopicPartition partition;
   std::int64_t offset = 0;
   State state = State::visible;
   sim::EventId fact{};
@@ -38,10 +39,10 @@ class CommittedLogs {
 
   Changes on_fact(const sim::TraceEvent& event);
 
-  const std::map<std::string, Log>& all() const { return logs_; }
-  const LoggedRecord* find(const std::string& partition, std::int64_t offset) const;
+  const std::map<kafka::TopicPartition, Log>& all() const { return logs_; }
+  const LoggedRecord* find(const kafka::TopicPartition& partition, std::int64_t offset) const;
   /// The first at or after `offset` that is not aborted, or null.
-  const LoggedRecord* next(const std::string& partition, std::int64_t offset) const;
+  const LoggedRecord* next(const kafka::TopicPartition& partition, std::int64_t offset) const;
   /// Why the brokers no longer have all these records; empty if they do.
   const Phrase& damage() const { return damage_; }
 
@@ -58,11 +59,12 @@ class CommittedLogs {
     std::map<kafka::ProducerId, std::vector<LoggedRecord*>> open;
   };
 
-  Changes advance(const std::string& name, kafka::BrokerId leader, kafka::Offset end, Instant now);
+  Changes advance(const kafka::TopicPartition& name, kafka::BrokerId leader, kafka::Offset end,
+                  Instant now);
   Changes append(const kafka::BatchAppended& fact, sim::EventId id);
 
-  std::map<std::string, Partition> partitions_;
-  std::map<std::string, Log> logs_;
+  std::map<kafka::TopicPartition, Partition> partitions_;
+  std::map<kafka::TopicPartition, Log> logs_;
   Phrase damage_;
 };
 

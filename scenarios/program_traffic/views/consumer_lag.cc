@@ -16,8 +16,8 @@ Phrase Lag::line() const {
                 end - offset);
 }
 
-bool ConsumerLag::Subscription::covers(const std::string& partition) const {
-  return partitions.contains(partition) || topics.contains(topic_of(partition));
+bool ConsumerLag::Subscription::covers(const kafka::TopicPartition& partition) const {
+  return partitions.contains(partition) || topics.contains(partition.topic);
 }
 
 void ConsumerLag::on_fact(const sim::TraceEvent& event) {
@@ -40,7 +40,7 @@ void ConsumerLag::on_fact(const sim::TraceEvent& event) {
     if (const auto* process = processes_->on(event.node_name))
       fetchers_[started->partition][process->number].push_back(started->while_open);
   } else if (const auto* sent = event.as<ProduceSent>()) {
-    written_.emplace(sent->program, topic_of(sent->partition));
+    written_.emplace(sent->program, sent->partition.topic);
   } else if (const auto* failed = event.as<CommitFailed>()) {
     const auto* process = processes_->on(event.node_name);
     if (process != nullptr && failed->error == injected_error)
@@ -89,7 +89,7 @@ std::vector<Lag> ConsumerLag::behind(Instant until, const MissingOutputs& output
              reading != process.readings.end() && reading->second.next >= lag.end;
     };
     // With two groups it is not known which of them `leads-to` is about.
-    return outputs.complete_inputs.contains({lag.program, topic_of(lag.partition)}) &&
+    return outputs.complete_inputs.contains({lag.program, lag.partition.topic}) &&
            std::ranges::count_if(subscriptions_.at(lag.program), reads) == 1 &&
            std::ranges::any_of(processes_->all(), has_fetched_all);
   });
@@ -109,8 +109,8 @@ Phrase ConsumerLag::why_stuck(const Lag& lag) const {
 // Kafka Streams reads a changelog once and then writes it. Others load a table at their start, and
 // close that consumer.
 bool ConsumerLag::has_only_restored(const std::string& program,
-                                    const std::string& partition) const {
-  if (written_.contains({program, topic_of(partition)})) return true;
+                                    const kafka::TopicPartition& partition) const {
+  if (written_.contains({program, partition.topic})) return true;
   const auto fetchers = fetchers_.find(partition);
   if (fetchers == fetchers_.end()) return false;
   bool has_closed = false;

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "models/protocol/ids.h"
 #include "scenarios/kafka/views/cluster_view.h"
 #include "scenarios/platform/views/awaited_outputs.h"
 #include "scenarios/platform/views/processes.h"
@@ -20,7 +21,7 @@ namespace logquake::scenario::traffic {
 struct Lag {
   std::string program;
   std::string group;  // empty without one
-  std::string partition;
+  kafka::TopicPartition partition;
   std::int64_t offset = 0;  // committed; of a program that never commits, fetched
   std::int64_t end = 0;
 
@@ -45,27 +46,29 @@ class ConsumerLag {
  private:
   struct Subscription {
     std::set<std::string> topics;
-    std::set<std::string> partitions;  // that it has fetched or committed
+    std::set<kafka::TopicPartition> partitions;  // that it has fetched or committed
     bool commits = false;
 
-    bool covers(const std::string& partition) const;
+    bool covers(const kafka::TopicPartition& partition) const;
   };
 
   std::int64_t consumed(const Lag& lag, bool commits) const;
-  bool has_only_restored(const std::string& program, const std::string& partition) const;
+  bool has_only_restored(const std::string& program, const kafka::TopicPartition& partition) const;
 
   sim::SharedView<Processes> processes_;
   ClusterView cluster_;
   /// By program and group. Fetches name no group, so they are all under the empty name.
   std::map<std::string, std::map<std::string, Subscription>> subscriptions_;
-  std::map<std::string, std::map<std::int64_t, Instant>> appended_;  // by partition and last offset
-  std::map<std::string, Instant> empty_since_;                       // groups without a member
+  std::map<kafka::TopicPartition, std::map<std::int64_t, Instant>>
+      appended_;                                // by partition and last offset
+  std::map<std::string, Instant> empty_since_;  // groups without a member
   Instant now_{};
   std::set<std::pair<std::string, std::string>> written_;  // program and topic
   /// The connections on which each process has fetched it, by partition.
-  std::map<std::string, std::map<std::size_t, std::vector<std::weak_ptr<const void>>>> fetchers_;
+  std::map<kafka::TopicPartition, std::map<std::size_t, std::vector<std::weak_ptr<const void>>>>
+      fetchers_;
   /// The offset of a commit that got the injected error, by process and partition.
-  std::map<std::pair<std::size_t, std::string>, std::int64_t> rejected_;
+  std::map<std::pair<std::size_t, kafka::TopicPartition>, std::int64_t> rejected_;
 };
 
 }  // namespace logquake::scenario::traffic

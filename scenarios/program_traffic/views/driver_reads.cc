@@ -99,7 +99,7 @@ void DriverReads::on_fact(const sim::TraceEvent& event) {
 }
 
 // Only the traffic shows where auto.offset.reset has put a consumer that gets no record.
-void DriverReads::note_reset(Consumer& consumer, const std::string& partition,
+void DriverReads::note_reset(Consumer& consumer, const kafka::TopicPartition& partition,
                              std::int64_t offset) {
   auto& start = groups_[consumer.group].partitions[partition].start;
   if (consumer.positions[partition].starts.contains(no_commit)) start = std::max(start, offset);
@@ -112,7 +112,7 @@ void DriverReads::add_unfinished(Instant healed, const CommittedLogs& logs,
     const bool copies = std::ranges::any_of(
         group.machines, [&sends](const auto& each) { return sends.is_copier(each); });
     for (const auto& [partition, log] : logs.all()) {
-      if (!group.topics.contains(std::string(topic_of(partition)))) continue;
+      if (!group.topics.contains(std::string(partition.topic))) continue;
       const auto& shared =
           group.partitions.contains(partition) ? group.partitions.at(partition) : untouched;
       for (auto each = log.lower_bound(shared.start); each != log.end(); ++each) {

@@ -7,6 +7,7 @@
 #include <set>
 #include <string>
 
+#include "models/protocol/ids.h"
 #include "scenarios/program_traffic/views/committed_logs.h"
 #include "scenarios/program_traffic/views/driver_report.h"
 #include "scenarios/program_traffic/views/driver_sends.h"
@@ -37,7 +38,7 @@ class DriverReads {
   };
   struct Consumer {
     std::string group;
-    std::map<std::string, Position> positions{};
+    std::map<kafka::TopicPartition, Position> positions{};
   };
   struct GroupPartition {
     std::int64_t committed = no_commit;
@@ -48,13 +49,13 @@ class DriverReads {
   struct Group {
     std::set<std::string> topics;
     std::set<std::string> machines;
-    std::map<std::string, GroupPartition> partitions;
+    std::map<kafka::TopicPartition, GroupPartition> partitions;
     std::optional<Instant> progressed;  // in any partition: a backlog is read one after another
   };
 
   static void judge_record(const DriverReport& report, const Position& position,
                            const CommittedLogs& logs, ClientProblems& problems);
-  void note_reset(Consumer& consumer, const std::string& partition, std::int64_t offset);
+  void note_reset(Consumer& consumer, const kafka::TopicPartition& partition, std::int64_t offset);
 
   std::map<std::string, Consumer, std::less<>> consumers_;  // by machine
   std::map<std::string, Group> groups_;

@@ -50,7 +50,11 @@ std::optional<DriverReport> parse_driver_report(std::string_view line) {
     const auto word = take();
     if (word.empty() || (field == 'o' && !read_number(word, report.offset))) return std::nullopt;
     if (field == 'i') report.id = word;
-    if (field == 'p') report.partition = word;
+    if (field == 'p') {
+      auto partition = kafka::parse_topic_partition(word);
+      if (!partition) return std::nullopt;
+      report.partition = std::move(*partition);
+    }
     if (field == 'w') report.text = word;
   }
   return line.empty() ? std::optional(report) : std::nullopt;

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "models/protocol/ids.h"
 #include "sim/base/phrase.h"
 #include "sim/trace/fact.h"
 
@@ -38,7 +39,7 @@ struct DriverReport {
 
   Verb verb{};
   std::string id{};
-  std::string partition{};
+  kafka::TopicPartition partition{};
   std::int64_t offset = -1;
   std::string text{};
 

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "models/protocol/ids.h"
 #include "scenarios/program_traffic/views/committed_logs.h"
 #include "scenarios/program_traffic/views/driver_report.h"
 
@@ -33,7 +34,7 @@ class DriverSends {
   std::int64_t acknowledged() const { return acknowledged_; }
 
  private:
-  using Place = std::pair<std::string, std::int64_t>;
+  using Place = std::pair<kafka::TopicPartition, std::int64_t>;
   struct Transaction {
     DriverReport::Verb state = DriverReport::Verb::begin;
     Instant began{};
@@ -63,9 +64,10 @@ class DriverSends {
   static void judge_outcome(const Send& send, ClientProblems& problems);
 
   std::map<std::string, Send> sends_;
-  std::map<std::string, Producer> producers_;                           // by machine
-  std::map<std::pair<sim::EventId, std::string>, std::string> latest_;  // by producer and partition
-  std::map<Place, const LoggedRecord*> copies_;                         // by their input
+  std::map<std::string, Producer> producers_;  // by machine
+  std::map<std::pair<sim::EventId, kafka::TopicPartition>, std::string>
+      latest_;                                   // by producer and partition
+  std::map<Place, const LoggedRecord*> copies_;  // by their input
   std::set<std::string> copiers_;
   std::int64_t acknowledged_ = 0;
 };

@@ -22,7 +22,7 @@ void SeenClients::on_fact(const sim::TraceEvent& event) {
     group.topics.insert(joining->topics.begin(), joining->topics.end());
     group.session_timeout_ms = joining->session_timeout_ms;
   } else if (const auto* started = event.as<FetchStarted>()) {
-    programs_[process->program].reads_committed[topic_of(started->partition)] =
+    programs_[process->program].reads_committed[started->partition.topic] =
         started->reads_committed;
   } else if (event.as<Fetched>() != nullptr) {
     auto& round = rounds_[process->number];
@@ -46,12 +46,12 @@ void SeenClients::on_fact(const sim::TraceEvent& event) {
 void SeenClients::on_commit(const Process& process, const CommitSent& commit) {
   auto& program = programs_[process.program];
   auto& group = program.groups[commit.group];
-  group.topics.insert(topic_of(commit.partition));
+  group.topics.insert(commit.partition.topic);
   group.commits = true;
   group.is_transactional = group.is_transactional || commit.is_transactional;
   auto& round = rounds_[process.number];
   const auto is_open = [&group](const auto& each) {
-    return group.topics.contains(topic_of(each.first)) && each.second.has_uncommitted();
+    return group.topics.contains(each.first.topic) && each.second.has_uncommitted();
   };
   if (commit.is_transactional || !round.has_fetched ||
       std::ranges::any_of(process.readings, is_open))
@@ -66,7 +66,7 @@ void SeenClients::on_commit(const Process& process, const CommitSent& commit) {
 void SeenClients::on_send(const Process& process, const ProduceSent& sent) {
   const auto header = kafka::wire::read_header(sent.batch.view());
   const report::SeenProducer producer{
-      topic_of(sent.partition), sent.acks < 0 ? "all" : std::to_string(sent.acks),
+      sent.partition.topic, sent.acks < 0 ? "all" : std::to_string(sent.acks),
       header && header->producer_id != kafka::no_producer_id, !sent.transactional_id.empty()};
   auto& producers = programs_[process.program].producers;
   if (!contains(producers, producer)) producers.push_back(producer);

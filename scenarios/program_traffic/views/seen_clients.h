@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "models/protocol/ids.h"
 #include "reports/seen_program.h"
 #include "scenarios/platform/views/processes.h"
 #include "scenarios/program_traffic/facts.h"
@@ -41,8 +42,8 @@ class SeenClients {
   struct Round {
     bool has_fetched = false;
     bool has_written = false;
-    std::set<std::string> unacknowledged;  // partitions
-    std::string committed_by;              // the group whose commit has covered everything
+    std::set<kafka::TopicPartition> unacknowledged;  // partitions
+    std::string committed_by;  // the group whose commit has covered everything
     bool is_counted_as_after = false;
   };
 

@@ -28,10 +28,6 @@ namespace {
 
 constexpr auto no_error = kafka::ErrorCode::none;
 
-std::string partition_name(const std::string& topic, std::int32_t index) {
-  return format("{}-{}", topic, index);
-}
-
 /// Only requests that change the cluster. A producer may describe its topic, and give up if it is missing.
 bool is_admin_request(kafka::ApiKey key) {
   using enum kafka::ApiKey;
@@ -49,19 +45,21 @@ bool is_admin_request(kafka::ApiKey key) {
 }
 
 template <class Request>
-std::map<std::string, std::int64_t> offsets_in(const Request& commit) {
-  std::map<std::string, std::int64_t> offsets;
+std::map<kafka::TopicPartition, std::int64_t> offsets_in(const Request& commit) {
+  std::map<kafka::TopicPartition, std::int64_t> offsets;
   for (const auto& topic : commit.topics) {
     for (const auto& each : topic.partitions)
-      offsets[partition_name(topic.name, each.partition_index)] = each.committed_offset.value();
+      offsets[kafka::TopicPartition{topic.name, each.partition_index}] =
+          each.committed_offset.value();
   }
   return offsets;
 }
 
-kafka::RecordData batch_for(const kafka::ProduceRequest& request, const std::string& partition) {
+kafka::RecordData batch_for(const kafka::ProduceRequest& request,
+                            const kafka::TopicPartition& partition) {
   for (const auto& topic : request.topic_data) {
     for (const auto& each : topic.partition_data) {
-      if (partition_name(topic.name, each.index) == partition) return each.records;
+      if (kafka::TopicPartition{topic.name, each.index} == partition) return each.records;
     }
   }
   return {};
@@ -135,7 +133,7 @@ class KafkaObserver : public Observer {
   void sent(const kafka::FetchRequest& request, Passage& passage) {
     for (const auto& topic : request.topics) {
       for (const auto& each : topic.partitions) {
-        const auto name = partition_name(topic.topic, each.partition);
+        const auto name = kafka::TopicPartition{topic.topic, each.partition};
         const auto offset = each.fetch_offset.value();
         auto& position = positions_[name];
         const bool reads_committed =
@@ -152,7 +150,7 @@ class KafkaObserver : public Observer {
       for (const auto& each : topic.partition_data) {
         const auto header = kafka::wire::read_header(each.records.view());
         record(passage, ProduceSent{{},
-                                    partition_name(topic.name, each.index),
+                                    kafka::TopicPartition{topic.name, each.index},
                                     header ? header->record_count : 0,
                                     request.acks,
                                     request.transactional_id.value_or(""),
@@ -174,7 +172,7 @@ class KafkaObserver : public Observer {
       for (const auto& each : topic.partitions) {
         const auto split = kafka::wire::split(each.records.view());
         if (!split || split->batches.empty()) continue;
-        const auto name = partition_name(topic.topic, each.partition_index);
+        const auto name = kafka::TopicPartition{topic.topic, each.partition_index};
         auto& position = positions_[name];
         position.next = split->batches.back().header.last_offset().value() + 1;
         auto batches = split->batches;
@@ -193,7 +191,7 @@ class KafkaObserver : public Observer {
                        Passage& passage) {
     for (const auto& topic : response.responses) {
       for (const auto& each : topic.partition_responses) {
-        const auto name = partition_name(topic.name, each.index);
+        const auto name = kafka::TopicPartition{topic.name, each.index};
         if (each.error_code == no_error ||
             each.error_code == kafka::ErrorCode::duplicate_sequence_number) {
           record(passage, ProduceAcknowledged{{}, name, each.base_offset.value()});
@@ -213,7 +211,7 @@ class KafkaObserver : public Observer {
     auto offsets = offsets_in(request);
     for (const auto& topic : response.topics) {
       for (const auto& each : topic.partitions) {
-        const auto name = partition_name(topic.name, each.partition_index);
+        const auto name = kafka::TopicPartition{topic.name, each.partition_index};
         if (each.error_code == no_error) {
           record(passage, CommitAcknowledged{{},
                                              request.group_id,
@@ -238,7 +236,7 @@ class KafkaObserver : public Observer {
         if (response.error_code != no_error || each.error_code != no_error) continue;
         record(passage, OffsetFetched{{},
                                       request.group_id,
-                                      partition_name(topic.name, each.partition_index),
+                                      kafka::TopicPartition{topic.name, each.partition_index},
                                       each.committed_offset.value()});
       }
     }
@@ -273,7 +271,7 @@ class KafkaObserver : public Observer {
   };
 
   std::deque<sim::Payload> unanswered_;  // a broker answers in order
-  std::map<std::string, Position> positions_;
+  std::map<kafka::TopicPartition, Position> positions_;
 };
 
 }  // namespace

@@ -11,7 +11,7 @@ namespace {
 using Sample = CatchUp::Sample;
 
 const CatchUp::Options only_leads_to{.expects_only_leads_to = true};
-const Lag some_lag{"app", "g", "in-0", 3, 5};
+const Lag some_lag{"app", "g", {"in", 0}, 3, 5};
 
 /// `change` is called every second.
 std::int64_t seconds_waited(const CatchUp::Options& options, Sample sample,

@@ -52,7 +52,7 @@ bool ObservedBrokers::can_see(const sim::TraceEvent& event) const {
 void ObservedBrokers::on_fact(const sim::TraceEvent& event) {
   auto& topics = readers_->topics();
   if (const auto* appended = event.as<kafka::BatchAppended>()) {
-    if (appended->as_leader && !appended->partition.starts_with("__"))
+    if (appended->as_leader && !appended->partition.topic.starts_with("__"))
       note_append(*appended, event);
   } else if (const auto* advanced = event.as<kafka::HighWatermarkAdvanced>()) {
     auto* records = topics.partition(advanced->partition);
@@ -69,7 +69,7 @@ void ObservedBrokers::on_fact(const sim::TraceEvent& event) {
     if (first != ledger::no_record) answers_[(*records)[first].fact] = event.at;
   } else if (const auto* position = event.as<kafka::client::PositionSet>()) {
     if (position->why == "earliest")
-      listed_starts_[to_string(position->partition)] = {event.at, position->offset.value()};
+      listed_starts_[position->partition] = {event.at, position->offset.value()};
   } else {
     note_transaction(event);
     faults_.on_fact(event);
@@ -79,7 +79,7 @@ void ObservedBrokers::on_fact(const sim::TraceEvent& event) {
 void ObservedBrokers::note_append(const kafka::BatchAppended& fact, const sim::TraceEvent& event) {
   const auto header = kafka::wire::read_header(fact.bytes);
   if (!header || header->is_control) return;
-  last_appends_[topic_of(fact.partition)] = event.at;
+  last_appends_[fact.partition.topic] = event.at;
   auto* records = readers_->topics().partition(fact.partition);
   if (records == nullptr || !header->is_transactional) return;
   auto& transaction = by_epoch_[{fact.producer_id, fact.producer_epoch}];
@@ -108,8 +108,8 @@ void ObservedBrokers::note_transaction(const sim::TraceEvent& event) {
   }
 }
 
-const TransactionLog::Transaction* ObservedBrokers::transaction_at(const std::string& partition,
-                                                                   std::int64_t offset) const {
+const TransactionLog::Transaction* ObservedBrokers::transaction_at(
+    const kafka::TopicPartition& partition, std::int64_t offset) const {
   const auto* records = readers_->topics().partition(partition);
   const auto number = records == nullptr ? ledger::no_record : records->latest_at(offset);
   return number == ledger::no_record ? nullptr : (*records)[number].transaction.get();
@@ -153,7 +153,7 @@ void ObservedBrokers::mark_removed(PartitionRecords& records) const {
   }
 }
 
-std::int64_t ObservedBrokers::log_start(const std::string& partition) const {
+std::int64_t ObservedBrokers::log_start(const kafka::TopicPartition& partition) const {
   const auto read = end_.logs.at(partition).start;
   const auto listed = listed_starts_.find(partition);
   const bool is_newer = listed != listed_starts_.end() && listed->second.first > end_.read_at;

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "models/protocol/ids.h"
 #include "scenarios/kafka/ledger/readers.h"
 #include "scenarios/real_kafka/views/broker_faults.h"
 #include "scenarios/real_kafka/views/cluster_state.h"
@@ -36,7 +37,8 @@ class ObservedBrokers : public ledger::BrokerView {
   const std::map<std::string, Instant>& last_appends() const { return last_appends_; }  // by topic
 
   /// Of the record that was last seen at that offset; may be null.
-  const Transaction* transaction_at(const std::string& partition, std::int64_t offset) const;
+  const Transaction* transaction_at(const kafka::TopicPartition& partition,
+                                    std::int64_t offset) const;
 
   bool sees_inside() const override { return false; }
   bool can_see(const sim::TraceEvent& event) const override;
@@ -55,10 +57,11 @@ class ObservedBrokers : public ledger::BrokerView {
                          const StoredRecord& record) const override;
   Outcome why_unstored(const PartitionRecords& records, const UnstoredSend& send,
                        Instant now) const override;
-  Loss loss_in(const std::string& partition, std::optional<std::int64_t> from) const override;
-  Loss loss_since(const std::string& partition, ledger::AppendTime since) const override;
+  Loss loss_in(const kafka::TopicPartition& partition,
+               std::optional<std::int64_t> from) const override;
+  Loss loss_since(const kafka::TopicPartition& partition, ledger::AppendTime since) const override;
   Loss loss_of_offsets(const std::string& group, ledger::AppendTime since) const override;
-  bool may_start_beyond(const std::string& partition, std::int64_t offset) const override;
+  bool may_start_beyond(const kafka::TopicPartition& partition, std::int64_t offset) const override;
 
  private:
   // How late a change of the leader or the ISR is seen: a round of Metadata requests, and a margin.
@@ -68,7 +71,7 @@ class ObservedBrokers : public ledger::BrokerView {
   void note_transaction(const sim::TraceEvent& event);
   void mark_removed(PartitionRecords& records) const;
   /// Of a partition that was read back.
-  std::int64_t log_start(const std::string& partition) const;
+  std::int64_t log_start(const kafka::TopicPartition& partition) const;
   const FinalLog::Entry* entry_at(const PartitionRecords& records, std::int64_t offset) const;
   bool is_in_log(const PartitionRecords& records, const StoredRecord& record) const;
   /// Of a record that is not in the log.
@@ -85,7 +88,7 @@ class ObservedBrokers : public ledger::BrokerView {
   BrokerFaults faults_;
   std::map<std::string, Instant> last_appends_;
   /// By partition: the log start offset that a consumer was last told, and when.
-  std::map<std::string, std::pair<Instant, std::int64_t>> listed_starts_;
+  std::map<kafka::TopicPartition, std::pair<Instant, std::int64_t>> listed_starts_;
   std::map<sim::EventId, Instant> answers_;  // by the append of their batch
   std::map<std::int64_t, std::shared_ptr<Transaction>> by_session_;
   /// All transactions of a real client's epoch count as one, with session 0.

@@ -243,7 +243,7 @@ bool ObservedConnectors::SinkCommits::has_passed(const ledger::PartitionRecords&
                                                  ledger::RecordNumber number) const {
   if (!end_.sink_groups.contains(group_)) return false;
   const auto& offsets = end_.sink_groups.at(group_).committed;
-  const auto committed = offsets.find(*kafka::parse_topic_partition(records.name));
+  const auto committed = offsets.find(records.name);
   return committed != offsets.end() && records[number].offset < committed->second.value();
 }
 

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "models/protocol/ids.h"
 #include "scenarios/common/fault_spans.h"
 #include "scenarios/connect/plan/planned_connectors.h"
 #include "scenarios/platform/ledger/ledger.h"
@@ -66,7 +67,8 @@ class ObservedConnectors {
   std::map<std::string, std::int64_t> before_load_;   // the last commit, by server
   FaultSpans faults_;
   /// By group and partition: when each offset was first committed, since the group last went back.
-  std::map<std::pair<std::string, std::string>, std::map<std::int64_t, Instant>> commit_times_;
+  std::map<std::pair<std::string, kafka::TopicPartition>, std::map<std::int64_t, Instant>>
+      commit_times_;
 };
 
 }  // namespace logquake::scenario::real

@@ -146,12 +146,12 @@ ledger::BrokerView::Loss ObservedBrokers::loss_by_fault(const ClusterState::Part
 }
 
 // Which offsets a fault took is known only for records that passed a port, and markers do not.
-ledger::BrokerView::Loss ObservedBrokers::loss_in(const std::string& partition,
+ledger::BrokerView::Loss ObservedBrokers::loss_in(const kafka::TopicPartition& partition,
                                                   std::optional<std::int64_t> /*from*/) const {
   return loss_since(partition, {});
 }
 
-ledger::BrokerView::Loss ObservedBrokers::loss_since(const std::string& partition,
+ledger::BrokerView::Loss ObservedBrokers::loss_since(const kafka::TopicPartition& partition,
                                                      ledger::AppendTime since) const {
   const auto known = cluster_.partitions.find(partition);
   return known == cluster_.partitions.end()
@@ -164,7 +164,8 @@ ledger::BrokerView::Loss ObservedBrokers::loss_of_offsets(const std::string& gro
   return loss_since(ledger::offsets_partition_of(group, cluster_.partitions), since);
 }
 
-bool ObservedBrokers::may_start_beyond(const std::string& partition, std::int64_t offset) const {
+bool ObservedBrokers::may_start_beyond(const kafka::TopicPartition& partition,
+                                       std::int64_t offset) const {
   return !end_.logs.contains(partition) || log_start(partition) > offset;
 }
 

@@ -55,7 +55,7 @@ std::string java_command(const RealPlan& real, std::string_view heap) {
 ProgramPlan server_program(const RealPlan& real, const std::string& machine,
                            const Settings& settings, const std::string& script) {
   ProgramPlan program;
-  program.name = topic_part(machine);
+  program.name = without_number(machine);
   program.machines = {machine};
   program.command = {
       "sh", "-c",

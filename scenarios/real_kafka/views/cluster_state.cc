@@ -39,8 +39,7 @@ void ClusterState::learn(sim::Node& node, kafka::BrokerId from,
 void ClusterState::learn_partition(sim::Node& node, kafka::BrokerId from, const std::string& topic,
                                    const kafka::MetadataPartition& said) {
   const kafka::TopicPartition id{topic, said.partition_index};
-  const auto name = to_string(id);
-  auto& partition = partitions.try_emplace(name, Partition{id}).first->second;
+  auto& partition = partitions.try_emplace(id, Partition{id}).first->second;
   const auto before = partition.terms.empty() ? Term{} : partition.terms.back();
   const bool is_news =
       std::exchange(partition.isr_by_broker[from], said.isr_nodes) != said.isr_nodes;
@@ -60,7 +59,7 @@ void ClusterState::learn_partition(sim::Node& node, kafka::BrokerId from, const 
   auto removed = before.isr;
   std::erase_if(removed, [&said](auto broker) { return contains(said.isr_nodes, broker); });
   if (is_election) {
-    node.record(kafka::LeaderElected{.partition = name,
+    node.record(kafka::LeaderElected{.partition = id,
                                      .leader = said.leader_id,
                                      .epoch = said.leader_epoch,
                                      .isr = said.isr_nodes,
@@ -69,9 +68,9 @@ void ClusterState::learn_partition(sim::Node& node, kafka::BrokerId from, const 
                                      .replicas = said.replica_nodes,
                                      .may_lack_isr = true});
   } else if (removed.empty()) {
-    node.record(kafka::IsrAltered{name, said.leader_id, said.leader_epoch, said.isr_nodes});
+    node.record(kafka::IsrAltered{id, said.leader_id, said.leader_epoch, said.isr_nodes});
   } else {
-    node.record(kafka::IsrShrank{name, said.leader_id, said.leader_epoch, said.isr_nodes, removed});
+    node.record(kafka::IsrShrank{id, said.leader_id, said.leader_epoch, said.isr_nodes, removed});
   }
 }
 

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "models/protocol/ids.h"
 #include "models/protocol/metadata.h"
 #include "sim/node.h"
 
@@ -44,7 +45,7 @@ class ClusterState {
   /// Empty where the topic or its settings are unknown.
   std::string config(const std::string& topic, const std::string& name) const;
 
-  std::map<std::string, Partition> partitions;
+  std::map<kafka::TopicPartition, Partition> partitions;
   std::map<std::string, Topic> topics;
   /// When each broker last answered and was in its own list of live brokers.
   std::map<kafka::BrokerId, Instant> last_serving;

@@ -54,9 +54,9 @@ struct FinalState {
   };
 
   /// By partition and first offset, as of `read_at`.
-  std::map<std::pair<std::string, std::int64_t>, OpenTransaction> open_transactions;
-  std::map<std::string, FinalLog> logs;      // of the user's partitions
-  std::map<std::string, Group> sink_groups;  // by group id
+  std::map<std::pair<kafka::TopicPartition, std::int64_t>, OpenTransaction> open_transactions;
+  std::map<kafka::TopicPartition, FinalLog> logs;  // of the user's partitions
+  std::map<std::string, Group> sink_groups;        // by group id
   /// When the last complete reading began; zero before the first.
   Instant read_at{};
   Phrase trouble;                         // why the last attempt failed

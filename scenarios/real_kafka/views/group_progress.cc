@@ -10,7 +10,7 @@ namespace logquake::scenario::real {
 void GroupProgress::on_fact(const sim::TraceEvent& event) {
   namespace client = kafka::client;
   const auto own = [this](const auto& fact) -> Partition& {
-    return partitions_[{fact.group, to_string(fact.partition)}];
+    return partitions_[{fact.group, fact.partition}];
   };
   if (const auto* delivered = event.as<client::RecordDelivered>()) {
     if (delivered->group.empty()) return;
@@ -22,7 +22,7 @@ void GroupProgress::on_fact(const sim::TraceEvent& event) {
     partition.reader = event.node_name;
   } else if (const auto* revoked = event.as<client::PartitionsRevoked>()) {
     for (const auto& each : revoked->partitions) {
-      auto& reader = partitions_[{revoked->group, to_string(each)}].reader;
+      auto& reader = partitions_[{revoked->group, each}].reader;
       if (reader == event.node_name) reader.clear();
     }
   } else if (const auto node = machine_lost(event); !node.empty()) {
@@ -33,7 +33,7 @@ void GroupProgress::on_fact(const sim::TraceEvent& event) {
 }
 
 const GroupProgress::Partition& GroupProgress::of(const std::string& group,
-                                                  const std::string& partition) const {
+                                                  const kafka::TopicPartition& partition) const {
   const auto found = partitions_.find({group, partition});
   return found == partitions_.end() ? unread_ : found->second;
 }

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "models/protocol/ids.h"
 #include "scenarios/common/plan/kafka_plan.h"
 #include "sim/trace/fact.h"
 
@@ -23,10 +24,10 @@ class GroupProgress {
 
   void on_fact(const sim::TraceEvent& event);
   /// An empty one for a partition that the group has never read.
-  const Partition& of(const std::string& group, const std::string& partition) const;
+  const Partition& of(const std::string& group, const kafka::TopicPartition& partition) const;
 
  private:
-  std::map<std::pair<std::string, std::string>, Partition> partitions_;
+  std::map<std::pair<std::string, kafka::TopicPartition>, Partition> partitions_;
   Partition unread_;
 };
 

@@ -213,7 +213,7 @@ class BrokerPort : public Interpreter {
     for (const auto& topic : response.topics) {
       for (const auto& each : topic.partitions) {
         if (each.error_code != kafka::ErrorCode::none) continue;
-        const auto partition = format("{}-{}", topic.name, each.partition_index);
+        const kafka::TopicPartition partition{topic.name, each.partition_index};
         if (const auto commit = traffic_->commits[group].extract(partition))
           passage.state(kafka::OffsetDeleted{group, id_, partition, commit.mapped()});
       }
@@ -221,7 +221,7 @@ class BrokerPort : public Interpreter {
   }
 
   /// The epoch in which this broker was last seen to lead the partition.
-  kafka::LeaderEpoch epoch_of(const std::string& partition) const {
+  kafka::LeaderEpoch epoch_of(const kafka::TopicPartition& partition) const {
     auto epoch = kafka::LeaderEpoch(0);
     const auto known = traffic_->cluster->partitions.find(partition);
     if (known == traffic_->cluster->partitions.end()) return epoch;
@@ -230,9 +230,9 @@ class BrokerPort : public Interpreter {
   }
 
   /// Where it is first seen, in a follower's fetch or in the producer's response.
-  void note_batch(const std::string& partition, ByteView batch, Passage& passage) {
+  void note_batch(const kafka::TopicPartition& partition, ByteView batch, Passage& passage) {
     const auto header = kafka::wire::read_header(batch);
-    if (!header || header->is_control || partition.starts_with("__") ||
+    if (!header || header->is_control || partition.topic.starts_with("__") ||
         !traffic_->logs[partition].batches.emplace(header->base_offset.value(), header->crc).second)
       return;
     passage.facts.emplace_back([partition, id = id_, header = *header,
@@ -251,7 +251,7 @@ class BrokerPort : public Interpreter {
       if (name.empty() || name.starts_with("__")) continue;
       for (const auto& each : topic.partitions) {
         if (each.error_code != kafka::ErrorCode::none) continue;
-        const auto partition = format("{}-{}", name, each.partition_index);
+        const kafka::TopicPartition partition{name, each.partition_index};
         if (const auto split = kafka::wire::split(each.records.view())) {
           for (const auto& batch : split->batches) note_batch(partition, batch.bytes, passage);
         }
@@ -267,14 +267,13 @@ class BrokerPort : public Interpreter {
 
   void note_produce(const kafka::ProduceRequest& request, const kafka::ProduceResponse& response,
                     Passage& passage) {
-    std::map<std::string, kafka::RecordData> sent;
+    std::map<kafka::TopicPartition, kafka::RecordData> sent;
     for (const auto& topic : request.topic_data) {
-      for (const auto& each : topic.partition_data)
-        sent[format("{}-{}", topic.name, each.index)] = each.records;
+      for (const auto& each : topic.partition_data) sent[{topic.name, each.index}] = each.records;
     }
     for (const auto& topic : response.responses) {
       for (const auto& each : topic.partition_responses) {
-        const auto partition = format("{}-{}", topic.name, each.index);
+        const kafka::TopicPartition partition{topic.name, each.index};
         if (each.error_code != kafka::ErrorCode::none)
           passage.state(kafka::ProduceRefused{
               partition, id_, std::string(name_of(each.error_code)),
@@ -305,14 +304,14 @@ class BrokerPort : public Interpreter {
   template <class Request>
   void note_commit(const Request& request, const typename Request::Response& response,
                    Passage& passage) const {
-    std::map<std::string, kafka::Offset> offsets;
+    std::map<kafka::TopicPartition, kafka::Offset> offsets;
     for (const auto& topic : request.topics) {
       for (const auto& each : topic.partitions)
-        offsets[format("{}-{}", topic.name, each.partition_index)] = each.committed_offset;
+        offsets[{topic.name, each.partition_index}] = each.committed_offset;
     }
     for (const auto& topic : response.topics) {
       for (const auto& each : topic.partitions) {
-        const auto partition = format("{}-{}", topic.name, each.partition_index);
+        const kafka::TopicPartition partition{topic.name, each.partition_index};
         if (each.error_code != kafka::ErrorCode::none) continue;
         traffic_->commits[request.group_id][partition] = offsets[partition];
         if (request.generation_id == kafka::no_generation)

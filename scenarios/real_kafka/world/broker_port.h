@@ -12,6 +12,7 @@
 #include "harness/endpoint/door.h"
 #include "models/broker/release.h"
 #include "models/broker/request_faults.h"
+#include "models/protocol/ids.h"
 #include "scenarios/real_kafka/views/cluster_state.h"
 
 namespace logquake::scenario::real {
@@ -28,8 +29,9 @@ struct BrokerTraffic {
   std::shared_ptr<const ClusterState> cluster;
   std::shared_ptr<kafka::RequestFaults> faults;
   bool negotiates_versions = true;  // false in the replay of a run that did not
-  std::map<std::string, Log> logs{};
-  std::map<std::string, std::map<std::string, kafka::Offset>> commits{};  // by group and partition
+  std::map<kafka::TopicPartition, Log> logs{};
+  std::map<std::string, std::map<kafka::TopicPartition, kafka::Offset>>
+      commits{};  // by group and partition
 };
 
 std::unique_ptr<Interpreter> broker_port(std::shared_ptr<BrokerTraffic> traffic, std::string broker,

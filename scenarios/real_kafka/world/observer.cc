@@ -202,7 +202,7 @@ class Observer {
   /// Goes on where the last reading ended, unless the leader has changed. Returns what went wrong.
   Phrase read_log(const std::string& topic, const kafka::MetadataPartition& partition) {
     if (partition.leader_id == kafka::no_broker) return Phrase("it has no leader");
-    auto& known = seen_->end.logs[format("{}-{}", topic, partition.partition_index)];
+    auto& known = seen_->end.logs[{topic, partition.partition_index}];
     auto log =
         known.epoch == partition.leader_epoch ? known : FinalLog{.epoch = partition.leader_epoch};
     log.first_read = std::min(log.first_read, node_.simulation().now());

@@ -93,7 +93,7 @@ std::shared_ptr<RealServers> place_real_workers(sim::Simulation& simulation,
   workers->context().server_protocol = [is_old = placement.real.replays_old_journal](
                                            sim::Node& node, std::uint16_t,
                                            const std::string& peer) {
-    return topic_part(peer) == "connect" ? nullptr : rest_port(node.name(), !is_old);
+    return without_number(peer) == "connect" ? nullptr : rest_port(node.name(), !is_old);
   };
   workers->place(placement.may_workers_start);
   simulation.injector().add_action(std::string(stop_worker_action),
@@ -137,7 +137,8 @@ void add_roles(sim::Simulation& simulation, const ClusterSettings& cluster,
         });
   };
   const auto view = sim::SharedView<ClusterView>().fed_by(simulation.trace());
-  add("leader-of", [view](const std::string& partition) {
+  add("leader-of", [view](const std::string& name) {
+    const auto partition = kafka::parse_topic_partition(name).value_or(kafka::TopicPartition{});
     return broker_node(view->leader_of(partition).value_or(kafka::no_broker));
   });
   add("controller", [view](const std::string&) {

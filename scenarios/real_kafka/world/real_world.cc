@@ -356,11 +356,11 @@ class RealWorld : public ServersWorld {
       if (!plan_.is_served || open.ended)
         all.push_back({.line = Phrase("a transaction is open in {}", where.first),
                        .clause = "K-INV-91",
-                       .partition = where.first});
+                       .partition = to_string(where.first)});
     }
     for (const auto& [partition, log] : end.logs) {
       for (const auto& group : plan_.consume) {
-        if (!group.is_awaited || !contains(group.workload.topics, topic_part(partition))) continue;
+        if (!group.is_awaited || !contains(group.workload.topics, partition.topic)) continue;
         const auto& id = group.workload.config.at("group.id");
         const auto& read = ledger_->groups().of(id, partition);
         if (read.reader.empty() || read.position < log.visible_end() ||

@@ -16,6 +16,10 @@
 namespace logquake::scenario::real {
 namespace {
 
+kafka::TopicPartition partition_of(const Pending& pending) {
+  return kafka::parse_topic_partition(pending.partition).value_or(kafka::TopicPartition{});
+}
+
 /// How long correct brokers may take to recover.
 Duration patience_of(const KafkaPlan& plan) {
   // A request and a connection attempt time out after 30 s each, and a broker that cannot register exits after 60 s.
@@ -114,7 +118,7 @@ std::vector<Pending> RecoveryWatch::pending_brokers() const {
       all.push_back({Phrase("{} has {} of {} replicas in sync", name, term.isr.size(),
                             partition.replicas.size()),
                      "K-INV-80"});
-      all.back().partition = name;
+      all.back().partition = to_string(name);
     }
   }
   return all;
@@ -132,8 +136,9 @@ void RecoveryWatch::look(const Phrase& crash_loop) {
     look_at_transactions();
   } else if (now - last_healthy_ >= patience_) {
     // Replicas may diverge for good after a leader has lost records.
-    const auto broken = std::ranges::find_if(
-        pending, [this](const Pending& each) { return !brokers_.loss_since(each.partition, {}); });
+    const auto broken = std::ranges::find_if(pending, [this](const Pending& each) {
+      return !brokers_.loss_since(partition_of(each), {});
+    });
     if (broken != pending.end())
       breakage_ = {broken->line, broken->clause,
                    Phrase("the cluster has not recovered {} after healing",
@@ -189,7 +194,7 @@ Phrase RecoveryWatch::why_unproven(const Pending& pending) const {
   if (!pending.why.empty()) return pending.why;
   if (!lasting_fault_.empty())
     return Phrase("it may need an operator after this: {}", lasting_fault_);
-  if (const auto loss = brokers_.loss_since(pending.partition, {})) return loss->why;
+  if (const auto loss = brokers_.loss_since(partition_of(pending), {})) return loss->why;
   if (simulation_.now() - healed_at_ < patience_)
     return Phrase("recovery may take {}; raise `settle`", report::rounded_text(patience_));
   return Phrase("the real servers do not show why");

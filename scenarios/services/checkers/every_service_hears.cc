@@ -35,11 +35,11 @@ class EveryServiceHears : public Checker {
     if (const auto handled = handled_records_.on_fact(event)) note(*handled, event.id, findings);
     if (const auto* acknowledged = event.as<kafka::client::RecordAcknowledged>()) {
       if (acknowledged->acks == -1 && acknowledged->offset.value() >= 0)
-        records_[to_string(acknowledged->partition)][acknowledged->offset.value()] = {
+        records_[acknowledged->partition][acknowledged->offset.value()] = {
             event.id, acknowledged->key_digest};
     } else if (const auto* set = event.as<kafka::client::PositionSet>()) {
       // It fetches these again, as after a failed attempt, unless compaction takes them first.
-      const auto partition = to_string(set->partition);
+      const auto partition = set->partition;
       given_.erase(given_.lower_bound({set->group, partition, set->offset.value()}),
                    given_.upper_bound({set->group, partition, INT64_MAX}));
       if (set->why == "latest") latest_[{set->group, partition}] = set->offset.value();
@@ -59,7 +59,7 @@ class EveryServiceHears : public Checker {
       redeliveries_.allow_rewinds(rewound->group);
       std::erase_if(taken_, [&](const auto& each) { return each.first.first == rewound->service; });
     } else if (const auto* delivered = event.as<kafka::client::RecordDelivered>()) {
-      given_.emplace(delivered->group, to_string(delivered->partition), delivered->offset.value());
+      given_.emplace(delivered->group, delivered->partition, delivered->offset.value());
     }
   }
 
@@ -73,7 +73,7 @@ class EveryServiceHears : public Checker {
     for (const auto& service : plan_.services) {
       for (const auto& listener : service.listeners) {
         for (const auto& [partition, records] : records_) {
-          if (contains(listener.topics, topic_part(partition)))
+          if (contains(listener.topics, partition.topic))
             judge(service, listener, partition, records, findings);
         }
       }
@@ -98,17 +98,17 @@ class EveryServiceHears : public Checker {
           {"S-INV-52",
            Harm::loss,
            Phrase("{} skips a record that it failed to process: {}", handled.service, handled.why),
-           {report::topic_scope(topic_part(handled.partition)), report::group_scope(handled.group)},
+           {report::topic_scope(handled.partition.topic), report::group_scope(handled.group)},
            1,
            {id}},
           {&excuses::skipped_record});
   }
 
   using Records = std::map<std::int64_t, std::pair<sim::EventId, std::int64_t>>;  // with their keys
-  using Handled = std::set<std::tuple<std::string, std::string, std::int64_t>>;
+  using Handled = std::set<std::tuple<std::string, kafka::TopicPartition, std::int64_t>>;
 
   void note(const services::WorkBegan& began, sim::EventId fact, Findings& findings) {
-    const auto topic = topic_part(began.record.partition);
+    const auto topic = began.record.partition.topic;
     const auto is_one_group = [topic](const services::Listener& each) {
       return contains(each.topics, topic) && each.group_on("") == each.group;
     };
@@ -146,9 +146,7 @@ class EveryServiceHears : public Checker {
     if (found == in_transaction_.end() || !ending.commits) return;
     const auto& handled = found->second;
     for (const auto& sent : transactions_->current(ending.session)->offsets) {
-      if (to_string(sent.partition) == handled.partition &&
-          sent.offset.value() == handled.offset + 1)
-        return;
+      if (sent.partition == handled.partition && sent.offset.value() == handled.offset + 1) return;
     }
     findings.violation("K-INV-56",
                        Phrase("{} commits the transaction for offset {} of {} without that offset",
@@ -174,16 +172,14 @@ class EveryServiceHears : public Checker {
   }
 
   void judge(const services::Service& service, const services::Listener& listener,
-             const std::string& partition, const Records& records, Findings& findings) {
+             const kafka::TopicPartition& partition, const Records& records, Findings& findings) {
     const auto group = listener.group_on(service.nodes().front());
-    const std::vector scopes{report::topic_scope(topic_part(partition)),
-                             report::group_scope(group)};
+    const std::vector scopes{report::topic_scope(partition.topic), report::group_scope(group)};
     std::map<std::int64_t, std::int64_t> last_of_key;
     for (const auto& [offset, record] : records) last_of_key[record.second] = offset;
     for (const auto& [offset, record] : records) {
       if (by_service_.contains({service.name, partition, offset})) continue;
-      const auto missed =
-          Phrase("{} never receives a record of {}", service.name, topic_part(partition));
+      const auto missed = Phrase("{} never receives a record of {}", service.name, partition.topic);
       if (by_group_.contains({group, partition, offset})) {
         findings.breach({"S-INV-52",
                          Harm::loss,
@@ -230,16 +226,17 @@ class EveryServiceHears : public Checker {
   KafkaLosses losses_;
   sim::SharedView<TransactionLog> transactions_;
   Redeliveries redeliveries_;
-  std::map<std::string, Records> records_;
+  std::map<kafka::TopicPartition, Records> records_;
   std::map<std::string, services::RecordHandled> in_transaction_;  // by producer
   Handled by_service_;
   Handled by_group_;
   Handled given_;
   std::map<std::pair<std::string, std::string>, sim::EventId> taken_;  // by service and record
-  std::map<std::pair<std::string, std::string>, std::int64_t>
+  std::map<std::pair<std::string, kafka::TopicPartition>, std::int64_t>
       latest_;  // where groups have jumped to
-  std::map<std::pair<std::string, std::string>, std::int64_t> committed_;  // by group and partition
-  std::map<std::string, std::int64_t> log_starts_;
+  std::map<std::pair<std::string, kafka::TopicPartition>, std::int64_t>
+      committed_;  // by group and partition
+  std::map<kafka::TopicPartition, std::int64_t> log_starts_;
 };
 
 }  // namespace

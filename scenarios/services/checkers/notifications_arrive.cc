@@ -22,8 +22,9 @@ class NotificationsArrive : public Checker {
 
   void on_fact(const sim::TraceEvent& event, Findings& /*findings*/) override {
     if (const auto* notified = event.as<services::Notified>()) {
-      auto& told = told_[{notified->audience,
-                          notified->is_push ? "" : std::string(topic_part(notified->instance))}];
+      auto& told =
+          told_[{notified->audience,
+                 notified->is_push ? "" : std::string(without_number(notified->instance))}];
       if (!told.facts.try_emplace(notified->id, event.id).second) return;
       const auto number = services::number_in(notified->id);
       told.is_in_order = told.is_in_order && number && *number > told.last;

@@ -29,8 +29,8 @@ FailedSends::FailedSends(const AppsPlan& plan) {
 void FailedSends::on_fact(const sim::TraceEvent& event) {
   if (const auto* sent = event.as<kafka::client::RecordSent>()) {
     if (last_failed_.contains(event.node_name))
-      open_[{sent->session, sent->send}] = {to_string(sent->partition), sent->key_digest,
-                                            sent->value_digest, event.at};
+      open_[{sent->session, sent->send}] = {sent->partition, sent->key_digest, sent->value_digest,
+                                            event.at};
   } else if (const auto* acknowledged = event.as<kafka::client::RecordAcknowledged>()) {
     open_.erase({acknowledged->session, acknowledged->send});
   } else if (const auto* failed = event.as<kafka::client::RecordFailed>()) {

@@ -8,6 +8,7 @@
 #include <tuple>
 #include <utility>
 
+#include "models/protocol/ids.h"
 #include "models/services/facts.h"
 #include "scenarios/kafka/ledger/topics.h"
 #include "scenarios/services/plan/apps_plan.h"
@@ -21,7 +22,7 @@ class FailedSends {
   void on_fact(const sim::TraceEvent& event);
 
   struct Send {
-    std::string partition;
+    kafka::TopicPartition partition;
     std::int64_t key = 0;  // digests
     std::int64_t value = 0;
     Instant sent{};
@@ -32,7 +33,8 @@ class FailedSends {
   std::optional<Send> take_stored(const services::RecordHandled& handled, Topics& topics);
 
  private:
-  using Input = std::tuple<std::string, std::string, std::int64_t>;  // service, partition, offset
+  using Input =
+      std::tuple<std::string, kafka::TopicPartition, std::int64_t>;  // service, partition, offset
 
   std::map<std::string, std::optional<Send>, std::less<>> last_failed_;  // by a service's node
   std::map<std::pair<std::int64_t, std::int64_t>, Send> open_;           // by session and send

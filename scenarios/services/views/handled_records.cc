@@ -25,8 +25,8 @@ std::optional<services::RecordHandled> HandledRecords::on_fact(const sim::TraceE
     const auto offset = fact.offset.value() - 1;
     const auto open = open_.find(key_of(fact, offset));
     if (open == open_.end() || std::exchange(open->second.is_returned, true)) return std::nullopt;
-    return services::RecordHandled{open->second.service, fact.group, format("{}", fact.partition),
-                                   offset, "done"};
+    return services::RecordHandled{open->second.service, fact.group, fact.partition, offset,
+                                   "done"};
   };
   if (const auto* handled = event.as<services::RecordHandled>()) {
     const auto open = open_.extract(key_of(*handled, handled->offset));

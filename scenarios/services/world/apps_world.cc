@@ -50,7 +50,7 @@ struct AppsView {
     } else if (event.as<kafka::client::TransactionBegan>() != nullptr) {
       has_transactions = true;
     } else if (const auto* sent = event.as<kafka::client::RecordSent>()) {
-      if (topic_part(event.node_name) == "feeder") feeding[sent->session] = event.node_name;
+      if (without_number(event.node_name) == "feeder") feeding[sent->session] = event.node_name;
     } else if (const auto* stored = event.as<kafka::client::RecordAcknowledged>()) {
       feeding.erase(stored->session);
     } else if (const auto* failed = event.as<kafka::client::RecordFailed>()) {

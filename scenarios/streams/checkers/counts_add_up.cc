@@ -37,7 +37,7 @@ class CountsAddUp : public Checker {
           lives_.operator_of(emitted->life, emitted->node, streams::Role::Kind::count);
       if (watched != nullptr) judge(*emitted, watched->role, event.id, findings);
     } else if (const auto* committed = event.as<kafka::client::OffsetCommitted>()) {
-      auto& offsets = uncommitted_[{committed->group, to_string(committed->partition)}];
+      auto& offsets = uncommitted_[{committed->group, committed->partition}];
       offsets.erase(offsets.begin(), offsets.lower_bound(committed->offset.value()));
     } else if (const auto* taken = event.as<streams::RecordTaken>()) {
       uncommitted_[{lives_.life(taken->life).application, taken->partition}].insert(taken->offset);
@@ -210,7 +210,7 @@ class CountsAddUp : public Checker {
 
   TaskLives lives_;
   // Offsets that were processed and not yet committed, by application and partition.
-  std::map<std::pair<std::string, std::string>, std::set<std::int64_t>> uncommitted_;
+  std::map<std::pair<std::string, kafka::TopicPartition>, std::set<std::int64_t>> uncommitted_;
   std::map<std::string, std::set<std::string>> compacted_;  // such records, by application
   std::map<std::pair<std::int64_t, std::string>, std::pair<std::string, int>>
       at_;  // by life and node

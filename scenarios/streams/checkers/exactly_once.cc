@@ -67,15 +67,14 @@ class TasksCommitAtomically : public Checker {
     ++commits_;
     const auto& transaction = *commit.transaction;
     auto& processed = processed_[transaction.session];
-    std::map<std::string, std::int64_t> committed;
+    std::map<kafka::TopicPartition, std::int64_t> committed;
     for (const auto& step : commit.steps) {
       if (const auto* taken = step.event.as<streams::RecordTaken>()) {
         processed[taken->partition] = taken->offset + 1;
         committed[taken->partition] = -1;
       }
     }
-    for (const auto& each : transaction.offsets)
-      committed[to_string(each.partition)] = each.offset.value();
+    for (const auto& each : transaction.offsets) committed[each.partition] = each.offset.value();
     for (const auto& [partition, offset] : committed) {
       if (offset != processed[partition])
         findings.violation(
@@ -89,7 +88,7 @@ class TasksCommitAtomically : public Checker {
 
   sim::SharedView<CommittedWork> work_;
   std::map<std::pair<sim::NodeId, std::string>, sim::EventId> open_;  // by producer
-  std::map<std::int64_t, std::map<std::string, std::int64_t>>
+  std::map<std::int64_t, std::map<kafka::TopicPartition, std::int64_t>>
       processed_;  // next offsets, by session
   std::int64_t commits_ = 0;
 };

@@ -67,7 +67,7 @@ class StoresAreRestored : public Checker {
     std::set<std::string_view> orphans;
     for (const auto& [name, log] : logs_) {
       if (!log.changes.empty() && !log.task.empty() && !contains(in_use_[log.task], name))
-        orphans.insert(topic_part(name));
+        orphans.insert(name.topic);
     }
     for (const auto topic : orphans)
       findings.breach(
@@ -97,8 +97,7 @@ class StoresAreRestored : public Checker {
   template <class Fact>
   void note(const Fact& fact) {
     if (fact.partition.topic.ends_with("-changelog") && fact.offset.value() >= 0)
-      logs_[to_string(fact.partition)].changes[fact.offset.value()] = {fact.key_digest,
-                                                                       fact.value_digest};
+      logs_[fact.partition].changes[fact.offset.value()] = {fact.key_digest, fact.value_digest};
   }
 
   // Only offsets fence a zombie, so one that has processed no input can commit a punctuation.
@@ -111,7 +110,7 @@ class StoresAreRestored : public Checker {
     }
   }
 
-  bool is_visible(const std::string& changelog, std::int64_t offset) const {
+  bool is_visible(const kafka::TopicPartition& changelog, std::int64_t offset) const {
     using Visibility = TransactionLog::Visibility;
     const auto* batch =
         lives_.work().history().transactions().batch_at(changelog, kafka::Offset(offset));
@@ -119,12 +118,12 @@ class StoresAreRestored : public Checker {
            (batch->visibility == Visibility::open && batch->transaction->was_told_committed);
   }
 
-  Grant grant_for(const std::string& changelog) const {
+  Grant grant_for(const kafka::TopicPartition& changelog) const {
     const auto torn = lives_.work().why_torn(logs_.at(changelog).application);
-    return torn ? torn : lives_.losses().grant_in({changelog});
+    return torn ? torn : lives_.losses().grant_at(changelog, 0);
   }
 
-  std::int64_t digest_up_to(const std::string& changelog, std::int64_t end) {
+  std::int64_t digest_up_to(const kafka::TopicPartition& changelog, std::int64_t end) {
     const auto& log = logs_[changelog];
     std::map<std::int64_t, std::int64_t> folded;
     for (auto at = log.changes.begin(); at != log.changes.end() && at->first < end; ++at) {
@@ -199,8 +198,8 @@ class StoresAreRestored : public Checker {
   std::map<std::int64_t, Running> running_;  // by life
   std::set<std::string> inexact_;  // producers whose acknowledgements may not match the changelog
   TaskLives lives_;
-  std::map<std::string, Changelog> logs_;
-  std::map<std::string, std::vector<std::string>> in_use_;  // by task
+  std::map<kafka::TopicPartition, Changelog> logs_;
+  std::map<std::string, std::vector<kafka::TopicPartition>> in_use_;  // by task
   std::int64_t restored_ = 0;
 };
 

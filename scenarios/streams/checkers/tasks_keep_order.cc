@@ -31,8 +31,7 @@ class TasksKeepOrder : public Checker {
     lives_.on_fact(event);
     if (const auto* delivered = event.as<kafka::client::RecordDelivered>()) {
       if (watched_->contains(delivered->group))
-        inputs_[{delivered->group, to_string(delivered->partition)}].give(delivered->offset.value(),
-                                                                          event.id);
+        inputs_[{delivered->group, delivered->partition}].give(delivered->offset.value(), event.id);
     } else if (const auto* taken = event.as<streams::RecordTaken>()) {
       take(*taken, findings);
     } else if (const auto* cleaned = event.as<kafka::LogCleaned>()) {
@@ -122,9 +121,9 @@ class TasksKeepOrder : public Checker {
   }
 
   void judge(const kafka::client::OffsetCommitted& commit, Findings& findings) {
-    const auto& waiting = inputs_[{commit.group, to_string(commit.partition)}].waiting;
+    const auto& waiting = inputs_[{commit.group, commit.partition}].waiting;
     if (!waiting.empty() && waiting.begin()->first < commit.offset.value()) {
-      auto grant = lives_.losses().grant_at(to_string(commit.partition), waiting.begin()->first);
+      auto grant = lives_.losses().grant_at(commit.partition, waiting.begin()->first);
       if (!grant) grant = lives_.losses().grant_in({std::string(kafka::offsets_topic)});
       KafkaLosses::judge(
           findings,
@@ -151,7 +150,7 @@ class TasksKeepOrder : public Checker {
     for (const auto& partition : assigned.partitions) {
       const auto& [member, earlier] =
           owners_
-              .try_emplace({assigned.group, assigned.generation.value(), to_string(partition)},
+              .try_emplace({assigned.group, assigned.generation.value(), partition},
                            assigned.member, fact)
               .first->second;
       if (member == assigned.member) continue;
@@ -169,9 +168,11 @@ class TasksKeepOrder : public Checker {
 
   Watched watched_;
   TaskLives lives_;
-  std::map<std::pair<std::string, std::string>, Inputs> inputs_;  // by application and partition
-  std::map<std::int64_t, std::int64_t> times_;                    // by life
-  std::map<std::tuple<std::string, std::int32_t, std::string>, std::pair<std::string, sim::EventId>>
+  std::map<std::pair<std::string, kafka::TopicPartition>, Inputs>
+      inputs_;                                  // by application and partition
+  std::map<std::int64_t, std::int64_t> times_;  // by life
+  std::map<std::tuple<std::string, std::int32_t, kafka::TopicPartition>,
+           std::pair<std::string, sim::EventId>>
       owners_;
   std::int64_t taken_ = 0;
 };
@@ -183,7 +184,7 @@ class OutputsAre : public Checker {
 
   void on_fact(const sim::TraceEvent& event, Findings& findings) override {
     if (const auto* led = event.as<kafka::BecameLeader>())
-      exists_ = exists_ || led->partition == topic_ + "-0";
+      exists_ = exists_ || led->partition.topic == topic_;
     const auto* emitted = event.as<streams::RecordEmitted>();
     if (emitted == nullptr || emitted->topic != topic_) return;
     const auto& found = emitted->record;

@@ -81,8 +81,8 @@ class TasksResumeFromCommits : public Checker {
     std::string application{};
     std::string task{};
     std::int64_t stream_time = 0;  // at its start
-    std::map<std::string, Commit> inherited{};
-    std::map<std::string, std::int64_t> next{};
+    std::map<kafka::TopicPartition, Commit> inherited{};
+    std::map<kafka::TopicPartition, std::int64_t> next{};
   };
 
   void note_doubts(const sim::TraceEvent& event) {
@@ -107,8 +107,8 @@ class TasksResumeFromCommits : public Checker {
     }
   }
 
-  static bool is_repartition(const std::string& partition) {
-    return topic_part(partition).ends_with("-repartition");
+  static bool is_repartition(const kafka::TopicPartition& partition) {
+    return partition.topic.ends_with("-repartition");
   }
 
   void commit(const kafka::OffsetCommitted& fact, sim::EventId id) {
@@ -140,7 +140,7 @@ class TasksResumeFromCommits : public Checker {
     for (const auto& each : transaction.offsets)
       commit(
           kafka::OffsetCommitted{
-              .group = each.group, .partition = to_string(each.partition), .offset = each.offset},
+              .group = each.group, .partition = each.partition, .offset = each.offset},
           id);
   }
 
@@ -182,7 +182,7 @@ class TasksResumeFromCommits : public Checker {
     if (others_delete_ || !is_repartition(fact.partition)) return;
     for (const auto& [application, inputs] : inputs_) {
       const auto input = inputs.find(fact.partition);
-      if (input == inputs.end() || !fact.partition.starts_with(application + '-') ||
+      if (input == inputs.end() || !fact.partition.topic.starts_with(application + '-') ||
           fact.log_start.value() <= input->second.highest)
         continue;
       findings.violation(
@@ -194,9 +194,10 @@ class TasksResumeFromCommits : public Checker {
   Watched watched_;
   KafkaLosses losses_;
   sim::SharedView<CommittedWork> work_;
-  std::map<std::string, std::map<std::string, Input>> inputs_;  // by application and partition
+  std::map<std::string, std::map<kafka::TopicPartition, Input>>
+      inputs_;  // by application and partition
   std::map<std::int64_t, Life> lives_;
-  std::set<std::string> coordinated_;  // partitions of __consumer_offsets
+  std::set<kafka::TopicPartition> coordinated_;  // partitions of __consumer_offsets
   bool has_commits_ = false;
   bool may_go_back_ = false;    // committed offsets
   bool others_delete_ = false;  // records: an operator, or retention

@@ -106,7 +106,7 @@ std::string StreamsFlows::topic_with_key_elsewhere(const Task& task, const std::
         !feeds_table_of(*step, node, topology))
       continue;
     auto topic = cluster_topic(task.application, topology, node);
-    std::set<std::string> holders;
+    std::set<std::int32_t> holders;
     for (const auto& records : readers_.topics().partitions()) {
       if (records.topic != topic) continue;
       auto& [indexed, live] = keys_[records.id];
@@ -114,10 +114,9 @@ std::string StreamsFlows::topic_with_key_elsewhere(const Task& task, const std::
         live.insert(records[indexed].key);
         if (records[indexed].value == 0) live.erase(records[indexed].key);
       }
-      if (live.contains(key)) holders.insert(records.name);
+      if (live.contains(key)) holders.insert(records.name.partition);
     }
-    if (!holders.empty() && !holders.contains(topic + own.name.substr(own.topic.size())))
-      return topic;
+    if (!holders.empty() && !holders.contains(own.name.partition)) return topic;
   }
   return {};
 }
@@ -153,7 +152,7 @@ void StreamsFlows::on_fact(const sim::TraceEvent& event) {
 
 // S-INV-17: what a transaction has processed counts, whichever offsets it has.
 void StreamsFlows::apply(const CommittedWork::Commit& commit) {
-  std::set<std::string> partitions;
+  std::set<kafka::TopicPartition> partitions;
   for (const auto& step : commit.steps) {
     apply(step.event);
     if (const auto* taken = step.event.as<streams::RecordTaken>())

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "models/protocol/ids.h"
 #include "models/streams/facts.h"
 #include "models/streams/topology/topology.h"
 #include "scenarios/kafka/ledger/readers.h"
@@ -27,9 +28,10 @@ class StreamsFlows {
  private:
   struct Task {
     std::string application;
-    std::string partition{};  // of the record that it is processing; empty once that is dropped
+    kafka::TopicPartition
+        partition{};  // of the record that it is processing; empty once that is dropped
     std::int64_t offset = 0;
-    std::string last_partition{};  // also after a drop
+    kafka::TopicPartition last_partition{};  // also after a drop
   };
 
   void apply(const sim::TraceEvent& event);

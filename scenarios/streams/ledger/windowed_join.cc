@@ -7,8 +7,7 @@ namespace logquake::scenario::ledger {
 namespace {
 
 bool have_same_task(const PartitionRecords& one, const PartitionRecords& other) {
-  return std::string_view(one.name).substr(one.topic.size()) ==
-         std::string_view(other.name).substr(other.topic.size());
+  return one.name.partition == other.name.partition;
 }
 
 bool emits_alone(const streams::Role& role, bool is_left) {

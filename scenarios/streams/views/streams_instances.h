@@ -28,7 +28,7 @@ struct StreamsInstances {
     } else if (const auto* started = event.as<streams::TaskStarted>()) {
       owners[started->application + '/' + started->task] = event.node;
     } else if (event.as<streams::RecordTaken>() != nullptr) {
-      ++taken[std::string(topic_part(event.node_name))];
+      ++taken[std::string(without_number(event.node_name))];
     } else if (const auto lost = all.find(machine_lost(event)); lost != all.end()) {
       lost->second = {};
     }

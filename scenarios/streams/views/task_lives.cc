@@ -90,7 +90,7 @@ void TaskLives::on_fact(const sim::TraceEvent& event) {
     task.lives.push_back(assigned->life);
   } else if (const auto* set = event.as<kafka::client::PositionSet>()) {
     // What an earlier life had processed without a commit is never processed again.
-    if (set->why == "latest" && read_partitions_.contains({set->group, to_string(set->partition)}))
+    if (set->why == "latest" && read_partitions_.contains({set->group, set->partition}))
       skips_[set->group] = event.id;
   } else if (const auto* closed = event.as<streams::TaskClosed>()) {
     lives_.at(closed->life).end = closed->is_clean ? Life::End::clean : Life::End::unclean;

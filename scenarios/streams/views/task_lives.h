@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "models/protocol/ids.h"
 #include "scenarios/common/nodes.h"
 #include "scenarios/kafka/views/kafka_losses.h"
 #include "scenarios/kafka/views/redeliveries.h"
@@ -85,8 +86,9 @@ class TaskLives {
   std::map<std::int64_t, Life> lives_;
   std::map<std::string, Task> tasks_;
   std::map<std::string, std::map<std::int64_t, std::int64_t>>
-      unanswered_;                                                 // by producer and session
-  std::set<std::pair<std::string, std::string>> read_partitions_;  // application and partition
+      unanswered_;  // by producer and session
+  std::set<std::pair<std::string, kafka::TopicPartition>>
+      read_partitions_;                        // application and partition
   std::map<std::string, sim::EventId> skips_;  // by application: it skipped what it had read
   bool has_had_delays_ = false;                // what a dead process has sent may come late
 };

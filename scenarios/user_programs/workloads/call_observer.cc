@@ -72,7 +72,7 @@ class CallObserver : public Interpreter {
 
 std::unique_ptr<Interpreter> call_observer(std::unique_ptr<Interpreter> inner, std::string caller,
                                            bool& owes_answer) {
-  if (topic_part(caller) == "http") return inner;
+  if (without_number(caller) == "http") return inner;
   return std::make_unique<CallObserver>(std::move(inner), std::move(caller), owes_answer);
 }
 

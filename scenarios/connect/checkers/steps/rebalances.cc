@@ -38,7 +38,7 @@ class RebalancesFollowProtocol : public SelectiveChecker {
                        connect::Assigned, connect::TaskStarted>();
     configs_.on_fact(event);
     if (const auto* appended = event.as<kafka::BatchAppended>()) {
-      if (appended->as_leader && is_partition_of(appended->partition, kafka::offsets_topic))
+      if (appended->as_leader && appended->partition.topic == kafka::offsets_topic)
         store(*appended);
     } else if (const auto* node = event.as<sim::NodeStarted>()) {
       workers_.erase(node->node);

@@ -52,7 +52,7 @@ class SinksPutWhatTheyPoll : public SelectiveChecker {
   };
   struct Task {
     bool is_followed = false;  // false if its client.id is overridden
-    std::map<std::string, Partition> partitions;
+    std::map<kafka::TopicPartition, Partition> partitions;
     Instant last_put{};
     std::optional<std::int64_t> handled;  // records that this call of put wrote or reported
     std::int64_t retries = 0;
@@ -93,12 +93,12 @@ class SinksPutWhatTheyPoll : public SelectiveChecker {
   }
 
   static void on(const kafka::client::PartitionsAssigned& fact, Life& life, Findings&) {
-    for (const auto& id : fact.partitions) life.state.partitions[to_string(id)].id = id;
+    for (const auto& id : fact.partitions) life.state.partitions[id].id = id;
   }
 
   static void on(const kafka::client::PartitionsRevoked& fact, Life& life, Findings& findings) {
     for (const auto& id : fact.partitions) {
-      const auto revoked = life.state.partitions.extract(to_string(id));
+      const auto revoked = life.state.partitions.extract(id);
       if (revoked && !fact.is_lost) check_released(revoked.mapped(), life, findings);
     }
   }

@@ -181,11 +181,11 @@ TEST(SinksPutWhatTheyPoll, FollowsABatchFromThePollToTheCommit) {
                          .client = client, .partition = {"t", 0}, .offset = kafka::Offset(7)},
                      facts...);
   };
-  const connect::SinkPut put{"c", 0, "t-0", 7, 7, 1};
+  const connect::SinkPut put{"c", 0, {"t", 0}, 7, 7, 1};
   const connect::SinkPutRetried retry{"c"};
   const connect::SinkRowsWritten written{"c", 0, "t", 1};
-  const connect::SinkPutCompleted done{"c", 0, "t-0", 7, 7, 1};
-  const connect::SinkOffsetsCommitted commit{"c", 0, "", "t-0", 8};
+  const connect::SinkPutCompleted done{"c", 0, {"t", 0}, 7, 7, 1};
+  const connect::SinkOffsetsCommitted commit{"c", 0, "", {"t", 0}, 8};
   const connect::TaskFailed failure{"c", 0, "Exception chain:"};
   const kafka::client::PartitionsRevoked revoked{.client = client, .partitions = {{"t", 0}}};
 

@@ -34,7 +34,7 @@ struct Player {
   testing::Witness witness;
   kafka::Offset next{};
 
-  void append(const std::string& partition, const kafka::Record& record) {
+  void append(const kafka::TopicPartition& partition, const kafka::Record& record) {
     const Bytes bytes = kafka::wire::encode_records({}, {record});
     witness.state(kafka::BatchAppended{
         .partition = partition, .as_leader = true, .base_offset = next, .bytes = bytes});
@@ -50,7 +50,7 @@ struct Player {
       witness.state(fact);
     };
     state(kafka::client::RecordSent{});
-    append("configs-0", record);
+    append({"configs", 0}, record);
     state(kafka::client::RecordAcknowledged{});
     state(kafka::client::RecordDelivered{.offset = next});
     ++next;
@@ -62,7 +62,7 @@ struct Player {
       group.members.push_back({.id = state.worker,
                                .protocols = {{"p", connect::bytes_of(state)}},
                                .assignment = connect::bytes_of(answer)});
-    append("__consumer_offsets-0", kafka::group_record("g", kafka::StoredGroup{group}, 0));
+    append({"__consumer_offsets", 0}, kafka::group_record("g", kafka::StoredGroup{group}, 0));
   }
 };
 
