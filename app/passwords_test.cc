@@ -13,7 +13,7 @@ class Passwords : public testing::CommandLineTest {
     catalog_.add(kafka_kit());
     write("s.toml", R"toml(about = "Logs in with SECRET-{json."
 length = "4s"
-cluster = { brokers = 1 }
+cluster = { brokers = 1, properties = "offsets.topic.replication.factor=1" }
 connect = {}
 [[database]]
 name = "shop"

@@ -46,7 +46,7 @@ std::map<std::string, std::string> exemptions() {
       {"built-in scenarios start no real servers; conformance/faults runs them",
        "action=unregister-broker, cluster.log_level, cluster.placement, cluster.runtime, "
        "cluster.release, connect.debezium_release, connect.plugins, connect.runtime, "
-       "database.image, database.runtime"},
+       "consume.runtime, database.image, database.runtime, produce.runtime"},
       {"built-in scenarios start no commands; conformance/programs tests programs",
        "action=delay-request, action=dump-threads, "
        "action=stop-program, http.after, http.body, http.count, http.every, http.headers, "

@@ -31,7 +31,11 @@ constexpr std::string_view java_libraries = "java spring spring-cloud-stream qua
 
 constexpr LibraryRow library_rows[] = {
     // KIP-679, KIP-735, KIP-91. In 3.0.0 idempotence stayed off by mistake (KAFKA-13598).
-    {java_libraries, {}, ""},
+    {java_libraries, {}, "internal.library=java-4", "internal.library=java-4"},
+    {java_libraries,
+     {4, 0, 0},
+     "internal.library=java-3 metadata.recovery.strategy=none linger.ms=0",
+     "internal.library=java-3 metadata.recovery.strategy=none"},
     {java_libraries, {3, 0, 1}, "enable.idempotence=false"},
     {java_libraries, {3, 0, 0}, "acks=1", "session.timeout.ms=10000"},
     {java_libraries, {2, 1, 0}, "retries=0"},
@@ -43,8 +47,10 @@ constexpr LibraryRow library_rows[] = {
     {"librdkafka confluent-kafka confluent-kafka-go confluent-kafka-dotnet rust-rdkafka "
      "node-rdkafka",
      {},
+     "internal.library=librdkafka request.timeout.ms=60000 internal.replication.timeout.ms=30000 "
      "enable.idempotence=false linger.ms=5 delivery.timeout.ms=300000 "
      "max.in.flight.requests.per.connection=1000000 partitioner.class=consistent_random",
+     "internal.library=librdkafka max.poll.records=1 request.timeout.ms=60000 "
      "isolation.level=read_committed partition.assignment.strategy=range,roundrobin",
      AutoCommit::received},
     {"librdkafka confluent-kafka confluent-kafka-go confluent-kafka-dotnet",
@@ -55,36 +61,49 @@ constexpr LibraryRow library_rows[] = {
     // lib/kafkajs/ of @confluentinc/kafka-javascript 1.11. This API stores an offset only after the handler.
     {"confluent-js",
      {},
+     "internal.library=librdkafka request.timeout.ms=60000 internal.replication.timeout.ms=30000 "
      "enable.idempotence=false retries=5 retry.backoff.ms=300 retry.backoff.max.ms=30000 "
      "linger.ms=5 delivery.timeout.ms=300000 max.in.flight.requests.per.connection=1000000 "
      "partitioner.class=murmur2_random",
+     "internal.library=librdkafka max.poll.records=1 request.timeout.ms=60000 "
      "isolation.level=read_committed session.timeout.ms=30000 "
      "partition.assignment.strategy=roundrobin"},
     // DEFAULT_CONFIG of KafkaProducer and KafkaConsumer.
     {"kafka-python",
      {},
-     "partitioner.class=murmur2_random",
-     "partition.assignment.strategy=range,roundrobin"},
+     "internal.library=kafka-python retry.backoff.max.ms=100 partitioner.class=murmur2_random",
+     "internal.library=kafka-python partition.assignment.strategy=range,roundrobin"},
     {"kafka-python", {3, 0, 0}, "acks=1 enable.idempotence=false", "session.timeout.ms=10000"},
     {"kafka-python", {2, 2, 0}, "retries=0", "", AutoCommit::earlier_polls, false},
     // It retries until request_timeout_ms, and commits from a task of its own.
     {"aiokafka",
      {},
+     "internal.library=aiokafka request.timeout.ms=40000 retry.backoff.max.ms=100 "
      "acks=1 enable.idempotence=false delivery.timeout.ms=40000 "
      "max.in.flight.requests.per.connection=1 partitioner.class=murmur2_random",
+     "internal.library=aiokafka max.poll.records=1 request.timeout.ms=40000 "
      "session.timeout.ms=10000 partition.assignment.strategy=roundrobin",
      AutoCommit::received},
     // NewConfig(). It commits what MarkMessage() has marked.
     {"sarama",
      {},
+     "internal.library=sarama retry.backoff.max.ms=100 reconnect.backoff.ms=0 "
+     "delivery.timeout.ms=2147483647 "
+     "internal.replication.timeout.ms=10000 socket.connection.setup.timeout.ms=30000 "
      "acks=1 enable.idempotence=false retries=3 partitioner.class=fnv1a_random",
+     "internal.library=sarama max.poll.records=1 default.api.timeout.ms=0 "
+     "socket.connection.setup.timeout.ms=30000 "
      "auto.commit.interval.ms=1000 session.timeout.ms=10000 max.poll.interval.ms=60000 "
      "partition.assignment.strategy=range"},
     // Writer and ReaderConfig. The default balancer ignores keys. ReadMessage() commits before it returns.
     {"kafka-go",
      {},
+     "internal.library=kafka-go reconnect.backoff.ms=0 delivery.timeout.ms=2147483647 "
+     "metadata.max.age.ms=3000 "
      "acks=0 enable.idempotence=false retries=9 linger.ms=1000 request.timeout.ms=10000 "
      "max.in.flight.requests.per.connection=1 partitioner.class=random",
+     "internal.library=kafka-go max.poll.records=1 request.timeout.ms=10000 "
+     "default.api.timeout.ms=500 "
      "auto.offset.reset=earliest auto.commit.interval.ms=0 session.timeout.ms=30000 "
      "max.poll.interval.ms=30000 partition.assignment.strategy=range,roundrobin",
      AutoCommit::received,
@@ -92,14 +111,22 @@ constexpr LibraryRow library_rows[] = {
     // defaultCfg().
     {"franz-go",
      {},
+     "internal.library=franz-go reconnect.backoff.ms=0 request.timeout.ms=20000 "
+     "internal.replication.timeout.ms=10000 "
+     "retry.backoff.ms=250 retry.backoff.max.ms=5000 "
      "linger.ms=10 delivery.timeout.ms=2147483647",
+     "internal.library=franz-go request.timeout.ms=15000 max.poll.records=2147483647 "
      "auto.offset.reset=earliest max.poll.interval.ms=60000 "
      "partition.assignment.strategy=cooperative-sticky"},
     // producer/index.js, consumer/index.js and retry/defaults.js.
     {"kafkajs nestjs",
      {},
+     "internal.library=kafkajs reconnect.backoff.ms=0 delivery.timeout.ms=2147483647 "
+     "max.in.flight.requests.per.connection=1000000 "
+     "socket.connection.setup.timeout.ms=1000 socket.connection.setup.timeout.max.ms=1000 "
      "enable.idempotence=false retries=5 retry.backoff.ms=300 retry.backoff.max.ms=30000 "
      "partitioner.class=murmur2_random",
+     "internal.library=kafkajs max.poll.records=1 auto.commit.interval.ms=2147483647 "
      "isolation.level=read_committed session.timeout.ms=30000 max.poll.interval.ms=60000 "
      "partition.assignment.strategy=roundrobin",
      AutoCommit::each_batch}};
@@ -150,6 +177,7 @@ Result<ClientLibrary> client_library(std::string_view text) {
   LibraryVersion version{};
   for (std::size_t at = 0; !parts.empty() && at < version.size(); ++at)
     version[at] = parse_number<int>(parts[0].groups[at + 2]).value_or(999);
+  library.version = captured(text, R"((\d+(?:\.\d+){0,2}))");
 
   std::vector<std::string> known;
   for (const auto& row : library_rows) {

@@ -25,6 +25,7 @@ struct ClientLibrary {
   AutoCommit auto_commit = AutoCommit::earlier_polls;
   bool has_idempotence = true;
   bool is_java = false;
+  std::string version{};  // its numbers as they were written; empty: the newest
 
   /// Whether it has an option for this setting of the Java client, under any name.
   bool has_setting(const std::string& setting) const;

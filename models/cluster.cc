@@ -272,7 +272,6 @@ std::vector<std::string> Cluster::problems() const {
 connect::WorkerSettings Cluster::worker_settings() const {
   connect::WorkerSettings worker;
   worker.properties = worker_defaults(settings_.brokers) + settings_.connect_properties;
-  worker.is_one_of_several = settings_.connect_workers > 1;
   worker.standalone_connectors = settings_.standalone_connectors;
   for (const auto& each : settings_.release.producer_defaults)
     worker.client_defaults.producer.insert(each);

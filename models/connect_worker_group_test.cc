@@ -107,6 +107,7 @@ TEST(ConnectWorkerGroup, GivesTheTasksOfADeadLeaderOutAtOnce) {  // C-GRP-22
 TEST(ConnectWorkerGroup, KnowsNoDelayUnderTheEagerProtocol) {  // C-GRP-6
   TwoWorkers group("connect.protocol=eager");
   group.run([&](Person& person) {
+    person.node().sleep_for(10s);  // A task that is still joining its group would stop slowly.
     const int before = group.starts;
     group.platform.simulation.after(
         0s, [&] { group.platform.simulation.lose_power(group.platform.id(group.follower)); });

@@ -120,11 +120,13 @@ const std::vector<Command>& all_commands() {
        .group = own_group,
        .about = "Install the real Kafka and Debezium, for `confirm` and runtime = \"real\"",
        .run = setup_command,
-       .flags = {"kafka-version", "debezium-version", "kafka-home"},
-       .notes = "It fetches the jars with Maven, verifies their checksums, and keeps them in "
-                "~/.cache/logquake, or below XDG_CACHE_HOME. It needs Java 17 or later, on Linux "
-                "on x86-64. No other command downloads anything.",
-       .examples = {with_kafka("setup"), with_kafka("setup --kafka-home /opt/kafka")}},
+       .flags = {"kafka-version", "debezium-version", "library", "kafka-home"},
+       .notes =
+           "It fetches the jars with Maven, verifies their checksums, and keeps them in "
+           "~/.cache/logquake, or below XDG_CACHE_HOME. It needs Java 17 or later, on Linux "
+           "on x86-64. --library uses pip, go, npm or Maven. No other command downloads anything.",
+       .examples = {with_kafka("setup"), with_kafka("setup --library sarama"),
+                    with_kafka("setup --kafka-home /opt/kafka")}},
       {.name = "list",
        .group = runs_group,
        .about = "List or search scenarios, checkers, faults, injectable bugs and more",

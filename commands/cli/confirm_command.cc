@@ -135,7 +135,7 @@ int setup_command(const Settings& settings, const Catalog& catalog) {
   const AllowPrograms asked_for;
   const auto installed =
       code->install({settings.kafka_home, [](const std::string& step) { print_error(step + "\n"); },
-                     settings.kafka_version, settings.debezium_version},
+                     settings.kafka_version, settings.debezium_version, settings.library},
                     catalog);
   if (!installed) {
     const auto why = "setup: " + installed.error().message;

@@ -166,6 +166,8 @@ constexpr auto flag_table = std::to_array<Flag>({
      &Settings::kafka_version},
     {"debezium-version", "VERSION",
      "add this Debezium, from 2.7 on, for `connect.debezium_release`", &Settings::debezium_version},
+    {"library", "NAME", "add a client library, written as in a workload: \"sarama 1.46.0\"",
+     &Settings::library},
     {"kafka-home", "DIR", "use this Kafka installation, and download nothing",
      &Settings::kafka_home, nullptr, nullptr, '\0', Completes::directories},
     {"advise:seeds", "A..B",

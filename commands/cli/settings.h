@@ -88,6 +88,7 @@ struct Settings {
   bool learn = false;
   std::string kafka_version{};
   std::string debezium_version{};
+  std::string library{};
   std::string export_disks{};
   bool shrinks_cluster = false;
   std::vector<std::string> accepted{};  // each --accept

@@ -86,7 +86,8 @@ Question question_of(const Scenario& scenario, const report::RunReport& model,
 
 Result<Confirmation> confirm(const Scenario& scenario, const RealCode& code,
                              const Request& request) {
-  if (has_real_servers(scenario.document) || has_real_databases(scenario.document))
+  if (has_real_servers(scenario.document) || has_real_clients(scenario.document) ||
+      has_real_databases(scenario.document))
     return Error{ErrorCode::invalid_argument,
                  "expected a run of the models, found one with runtime = \"real\""};
   const auto fixed = with_struck_faults(scenario, request);
@@ -104,7 +105,7 @@ Result<Confirmation> confirm(const Scenario& scenario, const RealCode& code,
                       .modelled = translation.modelled,
                       .changes = translation.changes,
                       .dropped_faults = translation.dropped_faults,
-                      .model = outcome_of(translation.model),
+                      .model = outcome_of(translation.model, scenario.document),
                       .files = files_of_scenario(*unbanned, "model.toml")};
   if (!result.reason.empty()) return result;
   const auto secrets = secrets_of(scenario.document);
@@ -123,7 +124,7 @@ Result<Confirmation> confirm(const Scenario& scenario, const RealCode& code,
   if (!judge(result, code, real->document, question)) return result;
 
   const auto perform = [&](std::uint64_t number) {
-    return json_line(outcome_of(run(*real, {.seed = request.seed + number})));
+    return json_line(outcome_of(run(*real, {.seed = request.seed + number}), real->document));
   };
   const auto is_still_open = [&](std::uint64_t number, const Result<std::string>& line) {
     result.runs.push_back(line

@@ -46,13 +46,13 @@ struct RunOutcome {
   std::string doubt{};  // why it has no verdict
   std::string fingerprint{};
   std::vector<FlowCounts> flows{};
-  std::vector<Symptom> harms{};  // one for each flow, harm and cause
-  std::int64_t failed_writes = 0;
+  std::vector<Symptom> harms{};            // one for each flow, harm and cause
+  std::int64_t failed_writes = 0;          // of the workloads
   std::vector<WriteOutage> unavailable{};  // only of simulated clients
   LOGQUAKE_FIELDS(seed, verdict, doubt, fingerprint, flows, harms, failed_writes, unavailable);
 };
 
-RunOutcome outcome_of(const RunResult& result);
+RunOutcome outcome_of(const RunResult& result, const Value& document);
 
 /// One harm, on either side.
 struct Finding {

@@ -57,7 +57,8 @@ Rows side_by_side(const Confirmation& confirmation) {
         add(flow.where, [&flow](const RunOutcome& run) { return counts_text(run, flow.where); });
     }
   }
-  add("failed writes", [](const RunOutcome& run) { return std::to_string(run.failed_writes); });
+  add("workloads' failed writes",
+      [](const RunOutcome& run) { return std::to_string(run.failed_writes); });
   for (const auto& writes : confirmation.model.unavailable) {
     const auto seconds = [&writes](const RunOutcome& run) -> std::optional<std::int64_t> {
       const auto own = std::ranges::find(run.unavailable, writes.where, &WriteOutage::where);

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "commands/confirm/confirmation.h"
+#include "harness/scenario/workload_topics.h"
 #include "reports/judge/findings.h"
 #include "reports/judge/judge.h"
 #include "reports/outcome.h"
@@ -22,7 +23,7 @@ void add_harm(std::vector<Symptom>& harms, Symptom harm) {
 
 }  // namespace
 
-RunOutcome outcome_of(const RunResult& result) {
+RunOutcome outcome_of(const RunResult& result, const Value& document) {
   const auto& report = result.report;
   RunOutcome outcome{report.seed, std::string(name_of(report.verdict)), "",
                      report::hex(report.fingerprint)};
@@ -34,7 +35,8 @@ RunOutcome outcome_of(const RunResult& result) {
                                flow.lost, flow.stale, flow.pending});
   }
   for (const auto& finding : report::findings_of(report)) {
-    if (finding.unit == report::failed_send || finding.unit == report::failed_statement)
+    if (finding.unit == report::failed_statement ||
+        (finding.unit == report::failed_send && has_topic_of_workload(document, finding.scopes())))
       outcome.failed_writes += finding.count;
     if (finding.is_pending()) continue;  // compared as a column of its flow
     const auto stage = finding.flow != nullptr ? finding.flow->kind

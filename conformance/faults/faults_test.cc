@@ -93,7 +93,9 @@ class UnderFaults : public ::testing::Test {
     const auto scenario = read_scenario(std::move(document), "./plan.toml", catalog_,
                                         {.defects = std::move(defects)}, problems);
     if (!scenario) return problems.to_text();
-    return joined(disagreements(outcome_of(run(*scenario, {.seed = plan.seed})), plan.real), "; ");
+    return joined(disagreements(outcome_of(run(*scenario, {.seed = plan.seed}), scenario->document),
+                                plan.real),
+                  "; ");
   }
 
   Catalog catalog_;

@@ -162,13 +162,15 @@ TEST_F(Stored, AHuntGoesOnWhereItWasInterrupted) {
       << answer.err;
 }
 
-TEST_F(Stored, JournalReplaysToItsFingerprint) {
+// The clients' connections have been corrected since, so the fingerprint is another one.
+TEST_F(Stored, JournalReplaysItsInputAndNamesItsFingerprint) {
   const auto answer = ask({"replay", "session", "--out", "r", "--format", "json"});
 
   ASSERT_EQ(answer.code, 0) << answer.err;
-  const auto fingerprint = Json::parse(answer.out).at("fingerprint").get<std::string>();
-  EXPECT_TRUE(
-      testing::content_of("session/journal.txt").ends_with("fingerprint " + fingerprint + "\n"));
+  const auto copied = Json::parse(answer.out).at("flows").at(0);
+  EXPECT_EQ(copied.at("to"), "topic db_users");
+  EXPECT_EQ(copied.at("delivered"), 1);
+  EXPECT_NE(answer.err.find("changed from 31bcf97c50a94f7b"), std::string::npos) << answer.err;
 }
 
 // From commit 3e1f56d.
@@ -201,8 +203,12 @@ TEST_F(Stored, ALessonThatHasChangedKeepsItsRunNamesAndCopies) {
   std::filesystem::copy_file(LOGQUAKE_SOURCE_DIR + "/scenarios/lessons/earlier/12-slow-hands.toml",
                              "lessons/12-slow-hands.toml");
   const auto checked = ask({"lesson", "12", "--check", "--lang", "en"});
+  const auto earlier =
+      ask({"run", "lessons/12-slow-hands.toml", "--strategy", "fifo", "--set", "defaults=0.6",
+           "--set", "workload.1.properties/max.poll.interval.ms=41000", "--format", "json"});
 
-  EXPECT_NE(replayed.out.find("3ee760c72bd2e668"), std::string::npos)
+  EXPECT_NE(replayed.out.find(Json::parse(earlier.out).at("fingerprint").get<std::string>()),
+            std::string::npos)
       << replayed.out << replayed.err;
   EXPECT_TRUE(checked.out.starts_with("Nothing has changed yet")) << checked.out << checked.err;
 }

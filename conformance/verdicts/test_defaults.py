@@ -140,7 +140,7 @@ def test_a_notice_is_in_every_format_until_it_is_confirmed(tmp_path):
 
 
 @pytest.mark.parametrize(("sets", "gap"), [
-    (["workload.0.library=confluent-kafka"], "the Java client stands in"),
+    (["workload.0.library=confluent-kafka"], "a model stands in"),
     (["cluster.version=4.3", "cluster.properties/group.consumer.migration.policy=disabled"], "migration.policy=disabled"),
     (["cluster.properties/num.io.threads=16"], None)])
 def test_a_stand_in_is_a_gap_and_a_tuning_setting_is_not(sets, gap):

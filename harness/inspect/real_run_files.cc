@@ -19,8 +19,8 @@ namespace {
 
 // A replay from a journal says nothing about this computer.
 bool has_run_real_servers(const Scenario& scenario) {
-  return has_real_servers(scenario.document) && AllowPrograms::is_active() &&
-         real_code_of(*scenario.catalog) != nullptr;
+  return (has_real_servers(scenario.document) || has_real_clients(scenario.document)) &&
+         AllowPrograms::is_active() && real_code_of(*scenario.catalog) != nullptr;
 }
 
 std::string environment_json(const Scenario& scenario) {

@@ -126,6 +126,8 @@ std::string programs_refusal(const Scenario& scenario, std::string_view opt_in) 
         "\n";
   if (runs_real_code(scenario.document, "cluster"))
     text += "  cluster: the real Kafka brokers that `logquake setup` installed\n";
+  if (has_real_clients(scenario.document))
+    text += "  workload: the real client libraries that `logquake setup` installed\n";
   if (runs_real_code(scenario.document, "connect")) {
     text += "  connect: the real workers and connectors that `logquake setup` installed\n";
     if (const auto* plugins = scenario.document.find("connect")->find("plugins")) {
@@ -165,6 +167,12 @@ Problems find_launch_problems(const Scenario& scenario, const std::string& file)
     const auto* table = runs_real_code(scenario.document, "cluster") ? "cluster" : "connect";
     if (const auto problem = real_code->problem(scenario.document); !problem.empty())
       problems.add(runtime_of(scenario.document, table)->place, problem);
+  }
+  for (const auto* table : real_client_tables(scenario.document)) {
+    const auto problem =
+        real_code == nullptr ? "" : real_code->client_problem(scenario.document, *table);
+    if (!problem.empty() && seen.insert(problem).second)
+      problems.add(table->find("runtime")->place, report::readable(problem));
   }
   return problems;
 }

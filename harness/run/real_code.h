@@ -33,6 +33,7 @@ class RealCode {
     // With either, the default installation stays as it is.
     std::string version{};  // with `home`, any name
     std::string connectors_version{};
+    std::string library{};  // a client library to add
   };
 
   virtual ~RealCode() = default;
@@ -41,6 +42,10 @@ class RealCode {
                                       const Catalog& catalog) const = 0;
   /// Why the real code cannot start on this computer; empty if it can.
   virtual std::string problem(const Value& document) const = 0;
+  /// The same for the client library of that [[workload]].
+  virtual std::string client_problem(const Value& /*document*/, const Value& /*workload*/) const {
+    return {};
+  }
   /// The versions and the processor on which real runs of `document` depend.
   virtual std::map<std::string, std::string> environment(const Value& /*document*/) const {
     return {};

@@ -56,7 +56,7 @@ const Kit* with_runtime(const Kit* chosen, const TableReader& root, const Catalo
   const auto& document = root.table_value();
   if (chosen == nullptr ||
       (runtime_of(document, "cluster") == nullptr && runtime_of(document, "connect") == nullptr &&
-       !has_real_databases(document)))
+       !has_real_clients(document) && !has_real_databases(document)))
     return chosen;
   const auto wider = std::ranges::find(catalog.kits(), chosen->name(), &Kit::extends);
   return wider == catalog.kits().end() ? chosen : wider->get();

@@ -16,7 +16,7 @@ std::span<const Value> program_tables(const Value& document) {
 
 bool has_programs(const Value& document) {
   return !program_tables(document).empty() || has_real_servers(document) ||
-         has_real_databases(document);
+         has_real_clients(document) || has_real_databases(document);
 }
 
 std::vector<std::string> program_names(const Value& document) {

@@ -144,8 +144,10 @@ Release kafka_4_3() {
   release.features.consumer_groups = true;
   release.features.transaction_version = 2;
   release.defaults = {{"log.message.timestamp.after.max.ms", "3600000"}};
-  release.producer_defaults = {{"linger.ms", "5"}, {"metadata.recovery.strategy", "rebootstrap"}};
-  release.consumer_defaults = {{"metadata.recovery.strategy", "rebootstrap"}};
+  release.consumer_defaults = {{"internal.library", "java-4"},
+                               {"metadata.recovery.strategy", "rebootstrap"}};
+  release.producer_defaults = release.consumer_defaults;
+  release.producer_defaults["linger.ms"] = "5";
   release.removed_settings = {"zookeeper.",
                               "inter.broker.protocol.version",
                               "log.message.format.version",

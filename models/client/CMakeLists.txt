@@ -3,9 +3,11 @@ add_library(logquake_client
   admin.cc
   admin_changes.cc
   admin_groups.cc
+  broker_connection.cc
   cluster_client.cc
   config.cc
   config_table.cc
+  connection_states.cc
   consumer.cc
   consumer_core.cc
   consumer_fetching.cc
@@ -15,6 +17,7 @@ add_library(logquake_client
   consumer_reconciling.cc
   facts.cc
   group_membership.cc
+  library_behaviour.cc
   metadata_cache.cc
   partitioner.cc
   producer.cc
@@ -54,6 +57,7 @@ logquake_test(client
     accumulator_test.cc
     admin_test.cc
     config_test.cc
+    connection_states_test.cc
     consumer_positions_test.cc
     consumer_rebalancing_test.cc
     consumer_test.cc

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "models/client/error_texts.h"
+#include "models/client/library_behaviour.h"
 #include "models/protocol/wire/record_batch.h"
 #include "sim/base/check.h"
 #include "sim/base/format.h"
@@ -69,7 +70,10 @@ LOGQUAKE_HOT std::int64_t Accumulator::append(SendId send, const TopicPartition&
   auto& queue = queues_[partition].batches;
   auto* batch = queue.empty() ? nullptr : &batches_.at(queue.back());
   if (batch && (batch->was_sent() || batch->is_full)) batch = nullptr;
-  if (batch && batch->bytes + bytes_in_batch(*batch, record) > config_.batch_size) {
+  const bool has_lingered = batch && config_.client.library->closes_batches_after_linger &&
+                            now - batch->created > config_.linger;
+  if (has_lingered ||
+      (batch && batch->bytes + bytes_in_batch(*batch, record) > config_.batch_size)) {
     batch->is_full = true;
     batch = nullptr;
   }
@@ -86,8 +90,17 @@ LOGQUAKE_HOT std::int64_t Accumulator::append(SendId send, const TopicPartition&
   return batch->bytes - before;
 }
 
+std::deque<BatchId>::const_iterator Accumulator::next_in(const Queue& queue) const {
+  if (!config_.client.library->retries_independently || config_.enable_idempotence)
+    return queue.batches.begin();
+  return std::ranges::min_element(queue.batches, {}, [this](BatchId id) {
+    return std::max(batches_.at(id).created, batches_.at(id).not_before);
+  });
+}
+
 bool Accumulator::backs_off(const ProducerBatch& batch, LeaderEpoch epoch, Instant now) const {
-  return batch.was_sent() && now < batch.not_before && epoch <= batch.sent_to_epoch;
+  return batch.was_sent() && now < batch.not_before &&
+         (epoch <= batch.sent_to_epoch || !config_.client.library->skips_backoff_for_new_leader);
 }
 
 LOGQUAKE_HOT std::optional<Instant> Accumulator::ready_at(const std::vector<LedPartition>& led,
@@ -96,7 +109,7 @@ LOGQUAKE_HOT std::optional<Instant> Accumulator::ready_at(const std::vector<LedP
   for (const auto& each : led) {
     const auto queue = queues_.find(each.partition);
     if (queue == queues_.end() || queue->second.batches.empty() || queue->second.is_muted) continue;
-    const auto& first = batches_.at(queue->second.batches.front());
+    const auto& first = batches_.at(*next_in(queue->second));
     const bool lingers = !first.was_sent() && !first.is_full && queue->second.batches.size() == 1 &&
                          flushes_ == 0 && !is_exhausted_;
     auto at = now;
@@ -126,8 +139,12 @@ LOGQUAKE_HOT std::vector<BatchId> Accumulator::drain(BrokerId broker,
     const auto found = queues_.find(led[at].partition);
     if (found == queues_.end() || found->second.batches.empty() || found->second.is_muted) continue;
     auto& queue = found->second;
-    auto& batch = batches_.at(queue.batches.front());
+    const auto next = next_in(queue);
+    auto& batch = batches_.at(*next);
     if (backs_off(batch, led[at].epoch, now)) continue;
+    if (config_.client.library->expires_whole_partitions && !is_held(batch) &&
+        now - batch.created >= config_.delivery_timeout)
+      continue;
     if (size + batch.bytes > config_.max_request_size && !drained.empty()) {
       start = at;
       return drained;
@@ -138,7 +155,7 @@ LOGQUAKE_HOT std::vector<BatchId> Accumulator::drain(BrokerId broker,
     }
     if (config_.compression != wire::Compression::none && !batch.was_sent() && !batch.is_piece)
       ratios_.learn(batch.partition.topic, compressed(batch));
-    queue.batches.pop_front();
+    queue.batches.erase(next);
     queue.is_muted = config_.max_in_flight == 1;
     batch.is_full = true;
     batch.is_on_the_wire = true;
@@ -182,6 +199,8 @@ AccumulatorEffects Accumulator::on_error(BatchId id, ErrorCode error, Offset log
   if (found == batches_.end()) return {};
   auto& batch = found->second;
   batch.is_on_the_wire = false;
+  batch.was_unanswered =
+      error == ErrorCode::network_exception || error == ErrorCode::request_timed_out;
   queues_[batch.partition].is_muted = false;
   if (error == ErrorCode::duplicate_sequence_number) return on_success(id, no_offset, no_timestamp);
   AccumulatorEffects effects;
@@ -190,8 +209,8 @@ AccumulatorEffects Accumulator::on_error(BatchId id, ErrorCode error, Offset log
     split(batch);
     return effects;
   }
-  const bool has_time =
-      now - batch.created < config_.delivery_timeout && batch.attempts - 1 < config_.retries;
+  const bool has_time = is_held(batch) || (now - batch.created < config_.delivery_timeout &&
+                                           batch.attempts - 1 < config_.retries);
   const bool may_retry = config_.enable_idempotence
                              ? has_time && sequences_.may_retry(batch, error, log_start_offset)
                              : has_time && is_retriable(error);
@@ -225,6 +244,8 @@ void Accumulator::requeue(ProducerBatch& batch) {
       const auto& next = batches_.at(other);
       return !next.has_sequence() || next.base_sequence > batch.base_sequence;
     });
+  } else if (config_.client.library->retries_in_order) {
+    place = std::ranges::find_if(queue, [&batch](BatchId other) { return other > batch.id; });
   }
   queue.insert(place, batch.id);
 }
@@ -295,11 +316,33 @@ void Accumulator::finish(BatchId id) {
   batches_.erase(found);
 }
 
+bool Accumulator::is_held(const ProducerBatch& batch) const {
+  return config_.client.library->expires_whole_partitions &&
+         (batch.is_on_the_wire || (batch.was_unanswered && config_.enable_idempotence));
+}
+
+std::map<TopicPartition, Instant> Accumulator::expirable_partitions() const {
+  std::map<TopicPartition, Instant> oldest;
+  for (const auto& [id, batch] : batches_) {
+    auto& created = oldest.try_emplace(batch.partition, batch.created).first->second;
+    created = std::min(created, batch.created);
+  }
+  for (const auto& [id, batch] : batches_) {
+    if (is_held(batch)) oldest.erase(batch.partition);
+  }
+  return oldest;
+}
+
 AccumulatorEffects Accumulator::expire(Instant now) {
   AccumulatorEffects effects;
   std::vector<BatchId> expired;
+  const auto partitions = expirable_partitions();
   for (const auto& [id, batch] : batches_) {
-    if (now - batch.created >= config_.delivery_timeout) expired.push_back(id);
+    const auto oldest = partitions.find(batch.partition);
+    if (oldest == partitions.end()) continue;
+    const auto since =
+        config_.client.library->expires_whole_partitions ? oldest->second : batch.created;
+    if (now - since >= config_.delivery_timeout) expired.push_back(id);
   }
   for (const auto id : expired) {
     const auto& batch = batches_.at(id);
@@ -321,10 +364,8 @@ AccumulatorEffects Accumulator::expire(Instant now) {
 
 std::optional<Instant> Accumulator::next_expiry() const {
   std::optional<Instant> next;
-  for (const auto& [id, batch] : batches_) {
-    const auto at = batch.created + config_.delivery_timeout;
-    if (!next || at < *next) next = at;
-  }
+  for (const auto& [partition, created] : expirable_partitions())
+    next = std::min(next.value_or(Instant::max()), created + config_.delivery_timeout);
   return next;
 }
 

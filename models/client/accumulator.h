@@ -116,7 +116,13 @@ class Accumulator {
   void add(ProducerBatch& batch, Record record, SendId send) const;
   /// The ratio that its records come out at.
   std::int64_t compressed(const ProducerBatch& batch) const;
+  /// Returns the batch of that queue that is to be sent next.
+  std::deque<BatchId>::const_iterator next_in(const Queue& queue) const;
   bool backs_off(const ProducerBatch& batch, LeaderEpoch epoch, Instant now) const;
+  /// Whether the library keeps it beyond delivery.timeout.ms, because its fate is not known.
+  bool is_held(const ProducerBatch& batch) const;
+  /// Returns the partitions without a held batch, each with the creation of its oldest one.
+  std::map<TopicPartition, Instant> expirable_partitions() const;
   void settle();
   void requeue(ProducerBatch& batch);
   void split(ProducerBatch& batch);

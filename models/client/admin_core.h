@@ -47,7 +47,7 @@ class AdminCore {
   template <class Request>
   Outcome<typename Request::Response> ask_broker(BrokerId broker, const Request& request) {
     if (auto refreshed = cluster_.refresh(); !refreshed) return refreshed.error();
-    auto* to = cluster_.channel(broker, "control");
+    auto* to = cluster_.connection(broker);
     if (to == nullptr)
       return kafka::Error{ErrorCode::network_exception, format("broker {} is not there", broker)};
     auto answer = to->call(request, cluster_.config().request_timeout);

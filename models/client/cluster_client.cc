@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "models/client/facts.h"
+#include "models/client/library_behaviour.h"
 #include "models/protocol/metadata.h"
 #include "sim/base/format.h"
 
@@ -19,23 +20,27 @@ ClusterClient::ClusterClient(sim::Node& node, const ClientConfig& config)
     : node_(node),
       config_(config),
       random_(node.random().split("cluster-client/" + config.client_id)),
+      shared_{node, config_, ConnectionStates(config, random_.split("connections")),
+              sim::Signal(node, "a connection"),
+              [this] {
+                if (config_.library->refreshes_metadata_on_disconnect) request_refresh();
+              }},
       wanted_signal_(node, "a request for metadata"),
       refreshed_(node, "metadata") {}
 
-Channel& ClusterClient::channel(const sim::Address& address, std::string_view purpose) {
-  auto& slot = channels_.of(address, purpose);
-  if (!slot) {
-    Channel::Options options{address, config_.client_id};
-    options.reconnect_backoff = config_.reconnect_backoff;
-    options.reconnect_backoff_max = config_.reconnect_backoff_max;
-    slot = std::make_unique<Channel>(node_, options);
-  }
+BrokerConnection& ClusterClient::connection(const sim::Address& address, Use use) {
+  auto& slot = connections_.of(address, use);
+  if (!slot) slot = std::make_unique<BrokerConnection>(shared_, address);
   return *slot;
 }
 
-Channel* ClusterClient::channel(BrokerId broker, std::string_view purpose) {
+BrokerConnection* ClusterClient::connection(BrokerId broker) {
   const auto* address = metadata_.find_address(broker);
-  return address ? &channel(*address, purpose) : nullptr;
+  return address ? &connection(*address, Use::broker) : nullptr;
+}
+
+BrokerConnection& ClusterClient::coordinator(const sim::Address& address) {
+  return connection(address, Use::coordinator);
 }
 
 void ClusterClient::hear_of(const TopicPartition& partition, LeaderEpoch epoch) {
@@ -49,11 +54,6 @@ void ClusterClient::request_refresh() {
   wanted_signal_.notify_all();
 }
 
-void ClusterClient::note_timeout(const sim::Address& broker) {
-  timed_out_ = broker;
-  request_refresh();
-}
-
 bool ClusterClient::wants_refresh() const {
   return is_requested_ || node_.now() - refreshed_at_ >= config_.metadata_max_age;
 }
@@ -63,22 +63,46 @@ void ClusterClient::wait_for_request(Duration timeout) {
   wanted_signal_.wait(age < timeout ? timeout - age : timeout);
 }
 
-// All known brokers, or those of the settings, from a drawn one on.
-std::vector<sim::Address> ClusterClient::candidates() {
-  std::vector<sim::Address> addresses;
-  for (const auto broker : metadata_.brokers()) addresses.push_back(*metadata_.address(broker));
-  if (addresses.empty()) addresses = config_.bootstrap_servers;
-  const auto first = random_.below(addresses.size());
-  std::rotate(addresses.begin(), addresses.begin() + static_cast<std::ptrdiff_t>(first),
-              addresses.end());
-  if (const auto slow = std::find(addresses.begin(), addresses.end(), timed_out_);
-      slow != addresses.end())
-    std::rotate(slow, slow + 1, addresses.end());
-  for (const auto& server : config_.bootstrap_servers) {  // when no known broker answers (K-CON-14)
-    if (config_.rebootstraps && std::ranges::count(addresses, server) == 0)
-      addresses.push_back(server);
+void ClusterClient::pause_after_refresh() {
+  node_.sleep_for(std::max(config_.retry_backoff, config_.library->metadata_min_age));
+}
+
+// The list begins at a drawn place, which decides between equal connections.
+std::vector<BrokerConnection*> ClusterClient::candidates(bool bootstraps) {
+  std::vector<BrokerConnection*> all;
+  if (bootstraps) {
+    for (const auto& each : config_.bootstrap_servers)
+      all.push_back(&connection(each, Use::bootstrap));
+  } else {
+    for (const auto broker : metadata_.brokers()) all.push_back(connection(broker));
   }
-  return addresses;
+  std::rotate(all.begin(), all.begin() + static_cast<std::ptrdiff_t>(random_.below(all.size())),
+              all.end());
+  for (auto* each : all) each->check_ready();
+  return all;
+}
+
+BrokerConnection* ClusterClient::least_loaded_of(
+    const std::vector<BrokerConnection*>& connections) const {
+  std::vector<ConnectionStates::Index> indexes;
+  for (const auto* each : connections) indexes.push_back(each->index());
+  const auto best = shared_.states.least_loaded(indexes, node_.now());
+  return best ? *std::ranges::find(connections, *best, &BrokerConnection::index) : nullptr;
+}
+
+// If all are backing off, it returns the one that may connect first. Source: K-NET-4, K-CON-14.
+BrokerConnection& ClusterClient::least_loaded() {
+  while (true) {
+    const bool is_overdue = config_.rebootstraps && seeks_metadata_since_ &&
+                            node_.now() - *seeks_metadata_since_ > config_.rebootstrap_trigger;
+    auto all = candidates(is_overdue || metadata_.brokers().empty());
+    if (config_.rebootstraps && least_loaded_of(all) == nullptr) all = candidates(true);
+    auto* best = least_loaded_of(all);
+    if (best == nullptr)
+      return **std::ranges::min_element(all, {}, &BrokerConnection::next_attempt);
+    // Another connection may become ready before the one that is connecting now.
+    if (!best->is_connecting() || !shared_.attempt_ended.wait()) return *best;
+  }
 }
 
 Outcome<> ClusterClient::refresh() {
@@ -89,6 +113,7 @@ Outcome<> ClusterClient::refresh() {
   }
   is_refreshing_ = true;
   is_requested_ = false;
+  if (!seeks_metadata_since_) seeks_metadata_since_ = node_.now();
   MetadataRequest request{std::vector<MetadataRequestTopic>{}, allows_auto_create_};
   for (const auto& topic : wanted_) request.topics->push_back({topic});
   if (wants_all_) request.topics.reset();
@@ -103,7 +128,7 @@ Outcome<> ClusterClient::refresh() {
     if (auto brokers = metadata_.brokers(); brokers != known)
       node_.record(client::BrokersLearnt{config_.client_id, std::move(brokers)});
     refreshed_at_ = node_.now();
-    timed_out_.reset();
+    seeks_metadata_since_.reset();
     last_refresh_ = {};
   } else {
     is_requested_ = true;

@@ -1,7 +1,8 @@
-// A client's view of the cluster with the means to renew it: metadata, and a channel to each
-// broker.
+// A client's metadata and its connections, as Kafka's NetworkClient has them.
 #pragma once
 
+#include <algorithm>
+#include <cstdint>
 #include <map>
 #include <memory>
 #include <optional>
@@ -9,10 +10,11 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
+#include "models/client/broker_connection.h"
 #include "models/client/config.h"
 #include "models/client/metadata_cache.h"
-#include "models/protocol/channel.h"
 #include "models/protocol/errors.h"
 #include "sim/base/cached_map.h"
 #include "sim/base/closing_order.h"
@@ -35,10 +37,10 @@ class ClusterClient {
   const ClientConfig& config() const { return config_; }
   sim::Node& node() const { return node_; }
 
-  /// The channel to a broker for one purpose ("data", "coordinator"); null where the broker is
-  /// unknown.
-  Channel* channel(BrokerId broker, std::string_view purpose);
-  Channel& channel(const sim::Address& address, std::string_view purpose);
+  /// All requests to one broker share this connection. Returns null for an unknown broker.
+  BrokerConnection* connection(BrokerId broker);
+  /// A coordinator has a second connection, so that heartbeats do not wait behind fetches.
+  BrokerConnection& coordinator(const sim::Address& address);
 
   /// From now on refresh() asks for the topic.
   void want(const std::string& topic) { wanted_.insert(topic); }
@@ -54,12 +56,11 @@ class ClusterClient {
 
   /// Marks what is known as out of date: whoever refreshes in the background does so soon.
   void request_refresh();
-  /// A request to the broker has timed out. Asks for a refresh, which tries that broker last: Kafka
-  /// has closed its only connection to it, and prefers a broker that is not in backoff (K-PRD-13).
-  void note_timeout(const sim::Address& broker);
   bool wants_refresh() const;
   /// Blocks until somebody asks for a refresh, or `timeout` has passed since the last one.
   void wait_for_request(Duration timeout);
+  /// Sleeps for the time that must lie between two Metadata requests.
+  void pause_after_refresh();
   void wake() { wanted_signal_.notify_all(); }
 
   /// Fetches metadata of the wanted topics from some broker that answers. Blocks; one at a time, a
@@ -70,22 +71,22 @@ class ClusterClient {
   Outcome<std::int32_t> await_topic(const std::string& topic, std::int32_t partition,
                                     Duration timeout);
 
-  /// Asks some broker that answers. Blocks. Errors: NETWORK_EXCEPTION, REQUEST_TIMED_OUT.
+  /// Asks the least loaded broker, and after a failure the next. Blocks. Errors:
+  /// NETWORK_EXCEPTION, REQUEST_TIMED_OUT.
   template <class Request>
   Outcome<typename Request::Response> call_any(const Request& request) {
-    kafka::Error last{ErrorCode::network_exception, "no broker can be reached"};
-    for (const auto& address : candidates()) {
-      auto answer = channel(address, "control").call(request, config_.request_timeout);
+    for (auto left = std::max(metadata_.brokers().size(), config_.bootstrap_servers.size());;
+         --left) {
+      auto answer = least_loaded().call(request, config_.request_timeout);
       if (answer) return std::move(*answer);
-      last = client_error(answer.error());
+      if (left <= 1) return client_error(answer.error());
     }
-    return last;
   }
   /// Asks the controller as metadata names it. Blocks. Errors: as call_any(), NOT_CONTROLLER
   /// (unknown).
   template <class Request>
   Outcome<typename Request::Response> call_controller(const Request& request) {
-    auto* to = channel(metadata_.controller(), "control");
+    auto* to = connection(metadata_.controller());
     if (!to) return kafka::Error{ErrorCode::not_controller, "metadata names no controller"};
     auto answer = to->call(request, config_.request_timeout);
     if (!answer) return client_error(answer.error());
@@ -93,7 +94,12 @@ class ClusterClient {
   }
 
  private:
-  std::vector<sim::Address> candidates();
+  enum class Use : std::uint8_t { bootstrap, broker, coordinator };
+
+  BrokerConnection& connection(const sim::Address& address, Use use);
+  BrokerConnection& least_loaded();
+  std::vector<BrokerConnection*> candidates(bool bootstraps);
+  BrokerConnection* least_loaded_of(const std::vector<BrokerConnection*>& connections) const;
 
   sim::Node& node_;
   ClientConfig config_;
@@ -103,9 +109,10 @@ class ClusterClient {
   bool wants_all_ = false;
   bool knows_all_ = false;
   bool allows_auto_create_ = true;
-  ClosingMap<CachedMap<std::pair<sim::Address, std::string>, std::unique_ptr<Channel>>>
-      channels_;                           // never removed
-  std::optional<sim::Address> timed_out_;  // until the next refresh succeeds
+  BrokerConnection::Shared shared_;
+  ClosingMap<CachedMap<std::pair<sim::Address, Use>, std::unique_ptr<BrokerConnection>>>
+      connections_;  // never removed
+  std::optional<Instant> seeks_metadata_since_;
   bool is_requested_ = true;
   bool is_refreshing_ = false;
   Instant refreshed_at_{};

@@ -6,12 +6,14 @@
 #include <utility>
 
 #include "models/client/config_table.h"
+#include "models/client/library_behaviour.h"
 #include "models/groups/assignors.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_binder.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/suggestion.h"
+#include "sim/base/text.h"
 
 namespace logquake::kafka {
 namespace {
@@ -20,11 +22,24 @@ namespace {
 // ever", so that doubling one, or adding it to an instant, does not overflow either.
 constexpr Duration for_ever = std::chrono::milliseconds(Duration::max() / 1ms / 4);
 
+// A library profile passes these two. They are no settings of Kafka, so no table has them.
+bool is_of_profile(std::string_view name) {
+  return name == "internal.library" || name == "internal.replication.timeout.ms";
+}
+
+SettingsReport check_client_settings(PropertiesText text, SettingTable table) {
+  auto values = text.values();
+  std::erase_if(text.entries, [](const auto& each) { return is_of_profile(each.key); });
+  auto report = check_settings(text, table);
+  report.settings.merge(values);
+  return report;
+}
+
 /// What was written, checked against its table; collects what is wrong beyond that.
 class Settings {
  public:
   Settings(PropertiesText text, SettingTable table)
-      : text_(std::move(text)), report_(check_settings(text_, table)) {}
+      : text_(std::move(text)), report_(check_client_settings(text_, table)) {}
 
   const PropertiesText& text() const { return text_; }
   SettingBinder bind() const { return SettingBinder(text_, for_ever); }
@@ -35,6 +50,10 @@ class Settings {
     report_.problems.push_back({SettingRemark::Kind::conflict, std::string(name),
                                 entry == nullptr ? nowhere : entry->value_place,
                                 std::move(message)});
+  }
+  /// Withdraws the table's objection to the value of `name`.
+  void accept(const std::string& name) {
+    std::erase_if(report_.problems, [&name](const auto& each) { return each.key == name; });
   }
   std::optional<Error> failure() const {
     const auto* problem = report_.failure();
@@ -80,7 +99,8 @@ std::vector<sim::Address> bootstrap_servers(Settings& settings) {
   return servers;
 }
 
-void read_client(const SettingBinder& io, ClientConfig& client) {
+void read_client(Settings& settings, ClientConfig& client) {
+  const auto io = settings.bind();
   io("client.id", client.client_id);
   io("request.timeout.ms", client.request_timeout);
   io("metadata.max.age.ms", client.metadata_max_age);
@@ -92,6 +112,16 @@ void read_client(const SettingBinder& io, ClientConfig& client) {
   std::string recovery;
   io("metadata.recovery.strategy", recovery);
   client.rebootstraps = recovery == "rebootstrap";
+  io("metadata.recovery.rebootstrap.trigger.ms", client.rebootstrap_trigger);
+  io("socket.connection.setup.timeout.ms", client.connection_setup_timeout);
+  io("socket.connection.setup.timeout.max.ms", client.connection_setup_timeout_max);
+  std::string name(client.library->name);
+  io("internal.library", name);
+  if (const auto* library = find_library_behaviour(name)) {
+    client.library = library;
+  } else {
+    settings.fail("internal.library", "internal.library is not for users; set `library` instead");
+  }
 }
 
 // What is set by hand and contradicts idempotence is an error if that was set by hand as well; else
@@ -116,7 +146,7 @@ void settle_idempotence(Settings& settings, ProducerConfig& config) {
 
 void settle_delivery_timeout(Settings& settings, ProducerConfig& config) {
   const auto least = config.linger + config.client.request_timeout;
-  if (config.delivery_timeout >= least) return;
+  if (config.delivery_timeout >= least || !config.client.library->is_java) return;
   if (settings.is_set("delivery.timeout.ms")) {
     settings.fail(
         "delivery.timeout.ms",
@@ -150,7 +180,7 @@ ProducerConfig read_producer(Settings& settings) {
   ProducerConfig config;
   const auto io = settings.bind();
   config.client.client_id = "producer-1";
-  read_client(io, config.client);
+  read_client(settings, config.client);
   std::string acks;
   io("acks", acks);
   config.acks = acks == "0" ? std::int16_t{0} : acks == "1" ? std::int16_t{1} : std::int16_t{-1};
@@ -172,6 +202,8 @@ ProducerConfig read_producer(Settings& settings) {
   settle_idempotence(settings, config);
   io("transactional.id", config.transactional_id);
   io("transaction.timeout.ms", config.transaction_timeout);
+  if (settings.is_set("internal.replication.timeout.ms"))
+    io("internal.replication.timeout.ms", config.replication_timeout.emplace());
   if (config.transactional_id && !config.enable_idempotence)
     settings.fail("transactional.id",
                   "Cannot set a transactional.id without also enabling idempotence.");
@@ -222,13 +254,53 @@ void read_group_protocol(Settings& settings, ConsumerConfig& config) {
   }
 }
 
+/// Reads days, hours, minutes and whole seconds, as in "P1DT12H".
+std::optional<Duration> iso_duration(std::string_view written) {
+  const auto lower = lower_case(written);
+  std::string_view text = lower;
+  Duration total{};
+  const auto skip = [&text](char mark) {
+    return text.starts_with(mark) && (text.remove_prefix(1), true);
+  };
+  const auto add = [&](char unit, Duration length) {
+    const auto end = text.find(unit);
+    const auto count = parse_number<std::uint32_t>(text.substr(0, end));
+    if (end == std::string_view::npos || !count) return;
+    total = std::min(total + std::min<std::int64_t>(*count, for_ever / length) * length, for_ever);
+    text.remove_prefix(end + 1);
+  };
+  if (!skip('p') || text.empty() || text.ends_with('t')) return std::nullopt;
+  add('d', 24h);
+  if (skip('t')) {
+    add('h', 1h);
+    add('m', 1min);
+    add('s', 1s);
+  }
+  return text.empty() ? std::optional(total) : std::nullopt;
+}
+
+// Source: K-CON-14.
+void read_reset_duration(Settings& settings, const std::string& reset, ConsumerConfig& config) {
+  if (!reset.starts_with("by_duration") || !config.client.library->resets_by_duration) return;
+  settings.accept("auto.offset.reset");
+  const auto duration = iso_duration(reset.substr(reset.find(':') + 1));
+  if (!duration) {
+    return settings.fail("auto.offset.reset",
+                         format("auto.offset.reset: expected an ISO 8601 duration, as in "
+                                "by_duration:PT1H; found \"{}\"",
+                                reset));
+  }
+  config.auto_offset_reset = OffsetReset::by_duration;
+  config.reset_duration = *duration;
+}
+
 ConsumerConfig read_consumer(Settings& settings) {
   ConsumerConfig config;
   const auto io = settings.bind();
   io("group.id", config.group_id);
   config.client.client_id =
       config.group_id.empty() ? "consumer-1" : "consumer-" + config.group_id + "-1";
-  read_client(io, config.client);
+  read_client(settings, config.client);
   io("group.instance.id", config.group_instance_id);
   io("client.rack", config.rack);
   io("session.timeout.ms", config.session_timeout);
@@ -247,6 +319,7 @@ ConsumerConfig read_consumer(Settings& settings) {
   config.auto_offset_reset = reset == "earliest" ? OffsetReset::earliest
                              : reset == "none"   ? OffsetReset::none
                                                  : OffsetReset::latest;
+  read_reset_duration(settings, reset, config);
   io("allow.auto.create.topics", config.allow_auto_create_topics);
   std::string isolation;
   io("isolation.level", isolation);
@@ -279,7 +352,7 @@ SettingsReport written_ones(SettingsReport report) {
 std::vector<std::string> unknown_among(const Config& config, SettingTable table) {
   std::vector<std::string> unknown;
   for (const auto& [name, value] : config) {
-    if (find_setting(table, name) == nullptr) unknown.push_back(name);
+    if (find_setting(table, name) == nullptr && !is_of_profile(name)) unknown.push_back(name);
   }
   return unknown;
 }
@@ -294,6 +367,8 @@ std::string_view name_of(OffsetReset policy) {
       return "earliest";
     case OffsetReset::none:
       return "none";
+    case OffsetReset::by_duration:
+      return "by_duration";
   }
   return "none";
 }
@@ -340,7 +415,7 @@ Outcome<ClientConfig> parse_admin_config(const Config& values) {
   Settings settings(properties_of(values), admin_settings());
   ClientConfig config;
   config.client_id = "adminclient-1";
-  read_client(settings.bind(), config);
+  read_client(settings, config);
   config.bootstrap_servers = bootstrap_servers(settings);
   if (const auto failure = settings.failure()) return *failure;
   return config;

@@ -21,6 +21,10 @@ namespace logquake::kafka {
 /// "acks" -> "all". Names that Kafka does not know are not errors: it only warns of them.
 using Config = std::map<std::string, std::string, std::less<>>;
 
+struct LibraryBehaviour;
+/// Returns the behaviour of the Java client 3.7.
+const LibraryBehaviour* default_library();
+
 /// What all three kinds of clients need.
 struct ClientConfig {
   std::vector<sim::Address> bootstrap_servers{};
@@ -33,6 +37,10 @@ struct ClientConfig {
   Duration reconnect_backoff_max = 1s;
   Duration default_api_timeout = 60s;  // consumer and admin
   bool rebootstraps = false;           // metadata.recovery.strategy
+  Duration rebootstrap_trigger = 5min;
+  Duration connection_setup_timeout = 10s;
+  Duration connection_setup_timeout_max = 30s;
+  const LibraryBehaviour* library = default_library();
   bool operator==(const ClientConfig&) const = default;
 };
 
@@ -69,10 +77,12 @@ struct ProducerConfig {
   wire::Compression compression = wire::Compression::none;
   std::optional<std::string> transactional_id{};
   Duration transaction_timeout = 60s;
+  /// How long the broker may wait for its replicas. Java sends its request timeout.
+  std::optional<Duration> replication_timeout{};
   bool operator==(const ProducerConfig&) const = default;
 };
 
-enum class OffsetReset : std::uint8_t { latest, earliest, none };
+enum class OffsetReset : std::uint8_t { latest, earliest, none, by_duration };
 std::string_view name_of(OffsetReset policy);
 
 struct ConsumerConfig {
@@ -90,6 +100,7 @@ struct ConsumerConfig {
   bool enable_auto_commit = true;
   Duration auto_commit_interval = 5s;
   OffsetReset auto_offset_reset = OffsetReset::latest;
+  Duration reset_duration{};  // for OffsetReset::by_duration
   bool allow_auto_create_topics = true;
   bool exclude_internal_topics = true;  // from subscriptions by pattern
   /// As members offer them, the first liked best.

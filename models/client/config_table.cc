@@ -37,8 +37,7 @@ constexpr SettingRow client_rows[] = {
     {"confluent.*", text, "", "", without_effect, plug_ins},
     {"enable.metrics.push", boolean, "true", "", without_effect, metrics},
     {"metadata.max.age.ms", int64, "300000", "[0,...]"},
-    {"metadata.recovery.rebootstrap.trigger.ms", int64, "300000", "", without_effect,
-     "clients bootstrap again only when all known brokers are unavailable"},
+    {"metadata.recovery.rebootstrap.trigger.ms", int64, "300000"},
     {"metadata.recovery.strategy", text, "none", "[none, rebootstrap]"},
     {"metrics.num.samples", int32, "2", "[1,...]", without_effect, metrics},
     {"metrics.recording.level", text, "INFO", "[INFO, DEBUG, TRACE]", without_effect, metrics},
@@ -60,8 +59,8 @@ constexpr SettingRow client_rows[] = {
      "SASL_PLAINTEXT"},
     {"security.providers", text, "null", "", without_effect, security},
     {"send.buffer.bytes", int32, "131072", "[-1,...]", without_effect, buffers},
-    {"socket.connection.setup.timeout.max.ms", int64, "30000", "", without_effect, buffers},
-    {"socket.connection.setup.timeout.ms", int64, "10000", "", without_effect, buffers},
+    {"socket.connection.setup.timeout.max.ms", int64, "30000"},
+    {"socket.connection.setup.timeout.ms", int64, "10000"},
     {"ssl.cipher.suites", list, "null", "", without_effect, security},
 };
 

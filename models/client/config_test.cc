@@ -33,6 +33,19 @@ TEST(ProducerConfigs, HaveTheDefaultsOfThreeSeven) {
   EXPECT_EQ(config.delivery_timeout, 120s);
 }
 
+Outcome<ConsumerConfig> with_reset(const std::string& reset, const std::string& library) {
+  return parse_consumer_config(with({{"auto.offset.reset", reset}, {"internal.library", library}}));
+}
+
+TEST(ConsumerConfigs, ResetByADurationSinceKafka4) {  // K-CON-14
+  EXPECT_EQ(with_reset("by_duration:PT1H", "java-4")->auto_offset_reset, OffsetReset::by_duration);
+  EXPECT_EQ(with_reset("by_duration:P1DT2H3M4S", "java-4")->reset_duration, 26h + 3min + 4s);
+  EXPECT_FALSE(with_reset("by_duration:PT1H", "java-3").ok());
+  for (const auto* wrong : {"by_duration", "by_duration:P", "by_duration:PT", "by_duration:1h",
+                            "by_duration:P1M", "by_duration:PT-1H", "by_duration:PT1S1H"})
+    EXPECT_FALSE(with_reset(wrong, "java-4").ok()) << wrong;
+}
+
 TEST(ProducerConfigs, ComplainInKafkasWords) {
   EXPECT_EQ(producer_complaint({{"linger.ms", "soon"}}),
             "Invalid value soon for configuration linger.ms: Not a number of type LONG");

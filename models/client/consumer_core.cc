@@ -6,6 +6,7 @@
 #include "models/client/consumer_steps.h"
 #include "models/client/defects.h"
 #include "models/client/facts.h"
+#include "models/client/library_behaviour.h"
 #include "models/client/probes.h"
 #include "models/client/transaction_facts.h"
 #include "models/protocol/consumer_protocol.h"
@@ -28,7 +29,7 @@ ConsumerCore::ConsumerCore(sim::Node& node, const ConsumerConfig& config)
     : node_(node),
       config_(config),
       cluster_(node, config.client),
-      positions_(config.auto_offset_reset),
+      positions_(config.auto_offset_reset, config.client.library->commits_unread_partitions),
       mistakes_{.commits_before_delivery = node.has(commit_before_delivery),
                 .never_polls = node.has(never_polls),
                 .keeps_revoked = node.has(keep_revoked_partitions),

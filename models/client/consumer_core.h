@@ -136,9 +136,9 @@ class ConsumerCore : public std::enable_shared_from_this<ConsumerCore> {
   /// Whether the answer is about where to read, and no more.
   bool is_sent_elsewhere(BrokerId broker, const TopicPartition& partition,
                          const FetchPartitionResult& result);
-  std::optional<bool> reset_positions(BrokerId broker, Channel& channel);
-  std::optional<bool> validate_positions(BrokerId broker, Channel& channel);
-  std::optional<bool> fetch(Link& link, Channel& channel);
+  std::optional<bool> reset_positions(BrokerId broker, BrokerConnection& connection);
+  std::optional<bool> validate_positions(BrokerId broker, BrokerConnection& connection);
+  std::optional<bool> fetch(Link& link, BrokerConnection& connection);
   using ListedOffsets = std::map<TopicPartition, ListOffsetsPartitionResult>;
   Outcome<ListedOffsets> look_up_offsets(const std::map<TopicPartition, Timestamp>& wanted);
   Outcome<ListedOffsets> look_up_once(const std::map<TopicPartition, Timestamp>& wanted);

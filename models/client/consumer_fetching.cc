@@ -53,7 +53,7 @@ void ConsumerCore::keep_metadata() {
     if (cluster_.refresh()) follow_metadata();
     wake();
     was_leader_missing = lacks_a_leader();
-    node_.sleep_for(config_.client.retry_backoff);  // never asks more often
+    cluster_.pause_after_refresh();
     // A subscribed topic that does not exist yet is asked for until it does.
     for (const auto& topic : topics_) {
       if (!cluster_.metadata().partition_count(topic)) cluster_.request_refresh();
@@ -183,21 +183,21 @@ void ConsumerCore::fetch_from(Link& link) {
       link.work.wait();
       continue;
     }
-    auto* channel = cluster_.channel(link.broker, "data");
-    if (!channel || !channel->connect()) {
+    auto* connection = cluster_.connection(link.broker);
+    if (!connection || !connection->connect()) {
       if (read_replicas_.drop(link.broker)) wake();
       cluster_.request_refresh();
       const auto retry_at =
-          channel ? channel->next_attempt() : node_.now() + config_.client.retry_backoff;
+          connection ? connection->next_attempt() : node_.now() + config_.client.retry_backoff;
       node_.sleep_for(std::max(retry_at - node_.now(), Duration(1)));
       continue;
     }
     std::optional done = false;
     if (!positions_.are_all_fetching()) {
-      done = reset_positions(link.broker, *channel);
-      if (done && !*done) done = validate_positions(link.broker, *channel);
+      done = reset_positions(link.broker, *connection);
+      if (done && !*done) done = validate_positions(link.broker, *connection);
     }
-    if (done && !*done) done = fetch(link, *channel);
+    if (done && !*done) done = fetch(link, *connection);
     if (is_closed_) return;
     tell_changes();
     changed_.notify_all();
@@ -208,34 +208,45 @@ void ConsumerCore::fetch_from(Link& link) {
   }
 }
 
-std::optional<bool> ConsumerCore::reset_positions(BrokerId broker, Channel& channel) {
+std::optional<bool> ConsumerCore::reset_positions(BrokerId broker, BrokerConnection& connection) {
   const auto all = led_by(broker, positions_.in_phase(Phase::needs_reset));
   if (all.empty()) return false;
   bool failed = false;
-  for (const auto policy : {OffsetReset::earliest, OffsetReset::latest}) {
-    const auto timestamp = policy == OffsetReset::earliest ? earliest_timestamp : latest_timestamp;
+  for (const auto policy : {OffsetReset::earliest, OffsetReset::latest, OffsetReset::by_duration}) {
+    auto timestamp = policy == OffsetReset::earliest ? earliest_timestamp : latest_timestamp;
+    if (policy == OffsetReset::by_duration)
+      timestamp =
+          std::max(Timestamp{0}, unix_milliseconds(node_.wall_clock() - config_.reset_duration));
     std::map<TopicPartition, Timestamp> wanted;
     for (const auto& each : all) {
       if (positions_.is_assigned(each) && positions_.reset_policy(each) == policy)
         wanted[each] = timestamp;
     }
-    if (wanted.empty()) continue;
-    const auto answer = channel.call(list_offsets_request(cluster_, config_, wanted),
-                                     config_.client.request_timeout);
-    if (!answer) return std::nullopt;
-    for (const auto& topic : answer->topics) {
-      for (const auto& partition : topic.partitions) {
-        failed = failed || partition.error_code != ErrorCode::none;
-        if (partition.error_code != ErrorCode::none) continue;
-        positions_.on_reset({topic.name, partition.partition_index}, policy, partition.offset,
-                            partition.leader_epoch);
+    while (!wanted.empty()) {
+      const auto answer =
+          connection.call(list_offsets_request(cluster_, config_, std::exchange(wanted, {})),
+                          config_.client.request_timeout);
+      if (!answer) return std::nullopt;
+      for (const auto& topic : answer->topics) {
+        for (const auto& each : topic.partitions) {
+          const TopicPartition partition{topic.name, each.partition_index};
+          if (each.error_code != ErrorCode::none) {
+            failed = true;
+          } else if (each.offset == no_offset && timestamp >= 0) {
+            wanted[partition] = latest_timestamp;  // No record is new enough.
+          } else {
+            positions_.on_reset(partition, policy, each.offset, each.leader_epoch);
+          }
+        }
       }
+      timestamp = latest_timestamp;
     }
   }
   return failed ? std::nullopt : std::optional(true);
 }
 
-std::optional<bool> ConsumerCore::validate_positions(BrokerId broker, Channel& channel) {
+std::optional<bool> ConsumerCore::validate_positions(BrokerId broker,
+                                                     BrokerConnection& connection) {
   const auto partitions = led_by(broker, positions_.in_phase(Phase::needs_validation));
   if (partitions.empty()) return false;
   if (mistakes_.resets_at_new_leader) {
@@ -251,7 +262,7 @@ std::optional<bool> ConsumerCore::validate_positions(BrokerId broker, Channel& c
     request.topics.back().partitions.push_back(
         {name.partition, asked[name].leader_epoch, asked[name].offset_epoch});
   }
-  const auto answer = channel.call(std::move(request), config_.client.request_timeout);
+  const auto answer = connection.call(std::move(request), config_.client.request_timeout);
   if (!answer) return std::nullopt;
   bool failed = false;
   for (const auto& topic : answer->topics) {
@@ -265,7 +276,7 @@ std::optional<bool> ConsumerCore::validate_positions(BrokerId broker, Channel& c
   return failed ? std::nullopt : std::optional(true);
 }
 
-LOGQUAKE_HOT std::optional<bool> ConsumerCore::fetch(Link& link, Channel& channel) {
+LOGQUAKE_HOT std::optional<bool> ConsumerCore::fetch(Link& link, BrokerConnection& connection) {
   const auto partitions = fetched_from(link.broker);
   if (has_news_ || partitions.empty()) return false;
   FetchRequest request;
@@ -289,7 +300,7 @@ LOGQUAKE_HOT std::optional<bool> ConsumerCore::fetch(Link& link, Channel& channe
     wanted.push_back({&name, partition});
   }
   link.session.prepare(wanted, request);
-  const auto answer = channel.call(std::move(request), config_.client.request_timeout);
+  const auto answer = connection.call(std::move(request), config_.client.request_timeout);
   if (!answer) {
     link.session.fail();
     if (read_replicas_.drop(link.broker)) wake();
@@ -380,10 +391,13 @@ Outcome<ConsumerCore::ListedOffsets> ConsumerCore::look_up_once(
   ListedOffsets offsets;
   for (const auto& [leader, led] : by_leader) {
     // Metadata may have forgotten the broker while another was asked.
-    auto* channel = cluster_.channel(leader, "control");
-    if (!channel) return Error{ErrorCode::leader_not_available, to_string(led.begin()->first)};
-    const auto answer =
-        channel->call(list_offsets_request(cluster_, config_, led), config_.client.request_timeout);
+    auto* connection = cluster_.connection(leader);
+    if (!connection) return Error{ErrorCode::leader_not_available, to_string(led.begin()->first)};
+    // Connect and Streams ask with an admin client, whose request does not wait behind a fetch.
+    // Their consumers without a group stand in for it, and have no other use for this connection.
+    if (!group_) connection = &cluster_.coordinator(*cluster_.metadata().address(leader));
+    const auto answer = connection->call(list_offsets_request(cluster_, config_, led),
+                                         config_.client.request_timeout);
     if (!answer) return client_error(answer.error());
     for (const auto& topic : answer->topics) {
       for (const auto& partition : topic.partitions) {

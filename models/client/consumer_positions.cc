@@ -245,6 +245,7 @@ LOGQUAKE_HOT std::vector<ConsumerRecord> ConsumerPositions::take(std::int32_t mo
         partition.position->leader_epoch = leader_epoch;
       }
       taken.push_back(std::move(record));
+      partition.was_read = true;
       last_taken_ = name;
     }
   }
@@ -256,6 +257,7 @@ Offsets ConsumerPositions::consumed() const {
   for (const auto& [name, partition] : partitions_) {
     // A position that awaits its reset is none: it would be committed as if it had been read.
     if (!partition.position || partition.phase == Phase::needs_reset) continue;
+    if (!partition.was_read && !commits_unread_) continue;
     offsets[name] = {partition.position->offset, partition.position->offset_epoch, ""};
   }
   return offsets;

@@ -40,7 +40,9 @@ class ConsumerPositions {
   /// What a partition needs before it can be fetched.
   enum class Phase : std::uint8_t { needs_committed, needs_reset, needs_validation, fetching };
 
-  explicit ConsumerPositions(OffsetReset policy) : policy_(policy) {}
+  /// Without `commits_unread`, consumed() leaves out partitions that have delivered no record.
+  explicit ConsumerPositions(OffsetReset policy, bool commits_unread = true)
+      : policy_(policy), commits_unread_(commits_unread) {}
 
   /// Replaces the assignment; what stays keeps its position and its buffer.
   void assign(const std::vector<TopicPartition>& partitions);
@@ -118,6 +120,7 @@ class ConsumerPositions {
     LeaderEpoch leader_epoch = no_leader_epoch;
     std::deque<ConsumerRecord> buffer{};
     bool is_paused = false;
+    bool was_read = false;
     std::optional<Offset> high_watermark{};
     ReadPosition after_buffer{};  // where the position goes when the buffer is empty
   };
@@ -127,6 +130,7 @@ class ConsumerPositions {
   Partition* find(const TopicPartition& name);
 
   OffsetReset policy_;
+  bool commits_unread_;
   CachedMap<TopicPartition, Partition> partitions_;
   std::optional<TopicPartition>
       last_taken_;  // the next take() begins after it: no partition starves

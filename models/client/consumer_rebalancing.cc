@@ -5,6 +5,7 @@
 
 #include "models/client/consumer_core.h"
 #include "models/client/facts.h"
+#include "models/client/library_behaviour.h"
 #include "models/client/probes.h"
 #include "models/groups/rebalance.h"
 #include "models/groups/sticky_assignor.h"
@@ -96,7 +97,9 @@ void ConsumerCore::prepare_leave() {
 
 // As Java: for at most the rebalance timeout, and the rebalance goes on whatever came of it.
 void ConsumerCore::commit_before_revocation() {
-  if (!config_.enable_auto_commit || group_->generation() == no_generation) return;
+  if (!config_.enable_auto_commit || group_->generation() == no_generation ||
+      config_.client.library->rejoins_after_failed_commit)
+    return;
   const auto timeout = std::min(config_.max_poll_interval, config_.client.default_api_timeout);
   // Java sends its commits in order, so an older asynchronous one never overwrites this one.
   await_async_commits(timeout);
@@ -177,7 +180,8 @@ void ConsumerCore::start_reading(const std::vector<TopicPartition>& assigned,
   positions_.assign(read);
   node_.record(client::PartitionsAssigned{config_.client.client_id, config_.group_id,
                                           group_->member_id(), group_->generation(), assigned});
-  next_auto_commit_ = node_.now() + config_.auto_commit_interval;
+  if (config_.client.library->restarts_commit_timer)
+    next_auto_commit_ = node_.now() + config_.auto_commit_interval;
   want_topics();
   follow_metadata();
   // A partition without a known leader would otherwise wait for metadata.max.age.ms.

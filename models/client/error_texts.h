@@ -6,5 +6,6 @@
 namespace logquake::kafka::client {
 
 inline constexpr std::string_view aborted_batch = "Failing batch since transaction was aborted";
+inline constexpr std::string_view closed_producer = "Producer is closed forcefully.";
 
 }  // namespace logquake::kafka::client

@@ -181,7 +181,7 @@ struct PartitionsRevoked {
 };
 
 /// A position came from somewhere else than the records before it. `why`: "committed", "earliest",
-/// "latest", "seek", "truncation".
+/// "latest", "by_duration", "seek", "truncation".
 struct PositionSet {
   static constexpr std::string_view kind = "client.position-set";
   static constexpr sim::Level level = sim::Level::info;
@@ -191,6 +191,9 @@ struct PositionSet {
   Offset offset{};
   std::string why{};
   LOGQUAKE_FIELDS(client, group, partition, offset, why);
+  /// Whether auto.offset.reset has chosen a position that may lie beyond unread records.
+  bool is_late_start() const { return why == "latest" || why == "by_duration"; }
+  bool is_reset() const { return is_late_start() || why == "earliest"; }
   std::string sentence() const;
 };
 

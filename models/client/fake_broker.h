@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "models/protocol/api_versions.h"
 #include "models/protocol/envelope.h"
 #include "models/protocol/fetch.h"
 #include "models/protocol/metadata.h"
@@ -26,6 +27,8 @@ class FakeCluster {
       const auto name = "broker-" + std::to_string(id);
       simulation.add_node(name, [this, id](sim::Node& node) { serve(node, BrokerId(id)); });
     }
+    on<ApiVersionsRequest>(
+        [](const ApiVersionsRequest&, BrokerId) { return ApiVersionsResponse{}; });
     on<MetadataRequest>(
         [this](const MetadataRequest& request, BrokerId) { return metadata(request); });
   }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "models/client/facts.h"
+#include "models/client/library_behaviour.h"
 #include "models/client/member_facts.h"
 #include "models/client/probes.h"
 #include "models/protocol/group_offsets.h"
@@ -12,6 +13,8 @@
 
 namespace logquake::kafka {
 namespace {
+
+using Liveness = LibraryBehaviour::Liveness;
 
 // The coordinator has moved, or cannot be reached: look for it again.
 bool concerns_coordinator(ErrorCode error) {
@@ -45,7 +48,14 @@ void GroupMembership::run() {
   }
 }
 
-void GroupMembership::note_poll() { last_poll_ = node_.now(); }
+void GroupMembership::note_poll() {
+  const auto due = last_heartbeat_ + options_.heartbeat_interval;
+  const bool held_back_a_heartbeat = last_poll_ < due && due <= node_.now();
+  last_poll_ = node_.now();
+  if (held_back_a_heartbeat &&
+      cluster_.config().library->liveness == Liveness::heartbeats_between_records)
+    changed_.notify_all();
+}
 
 void GroupMembership::join(std::vector<JoinGroupProtocol> protocols) {
   if (phase_ == Phase::joining) return;
@@ -112,13 +122,13 @@ Outcome<> GroupMembership::find_coordinator() {
   return {};
 }
 
-Channel* GroupMembership::coordinator() {
-  return coordinator_ ? &cluster_.channel(*coordinator_, "coordinator") : nullptr;
+BrokerConnection* GroupMembership::coordinator() {
+  return coordinator_ ? &cluster_.coordinator(*coordinator_) : nullptr;
 }
 
 void GroupMembership::join_once() {
   if (const auto found = find_coordinator(); !found) {
-    if (is_retriable(found.error().code)) return back_off();
+    if (is_retriable(found.error().code)) return pause_after_failed_join();
     return fail(found.error().code, "join");
   }
   JoinGroupRequest request;
@@ -132,8 +142,8 @@ void GroupMembership::join_once() {
   // The coordinator answers when the rebalance is over: five seconds more than that may take.
   const auto patience =
       std::max(cluster_.config().request_timeout, options_.max_poll_interval + 5s);
-  auto& channel = *coordinator();
-  const auto answer = channel.call(std::move(request), patience);
+  auto& connection = *coordinator();
+  const auto answer = connection.call(std::move(request), patience);
   if (is_closed_) return;
   if (!answer) return on_join_error(client_error(answer.error()).code, {});
   if (answer->error_code != ErrorCode::none)
@@ -141,7 +151,7 @@ void GroupMembership::join_once() {
   member_id_ = answer->member_id;
   generation_ = answer->generation_id;
   is_leader_ = answer->leader == member_id_;
-  if (!sync(channel, *answer)) return;
+  if (!sync(connection, *answer)) return;
   phase_ = Phase::stable;
   is_rejoin_wanted_ = false;
   last_heartbeat_ = node_.now();
@@ -149,7 +159,7 @@ void GroupMembership::join_once() {
   changed_.notify_all();
 }
 
-bool GroupMembership::sync(Channel& channel, const JoinGroupResponse& joined) {
+bool GroupMembership::sync(BrokerConnection& connection, const JoinGroupResponse& joined) {
   SyncGroupRequest request;
   request.group_id = options_.group_id;
   request.generation_id = generation_;
@@ -165,7 +175,7 @@ bool GroupMembership::sync(Channel& channel, const JoinGroupResponse& joined) {
   if (is_leader_ && joined.skip_assignment && options_.on_skipped_assignment)
     options_.on_skipped_assignment(joined.members);
   // Only JoinGroup waits longer than other requests do.
-  const auto answer = channel.call(std::move(request), cluster_.config().request_timeout);
+  const auto answer = connection.call(std::move(request), cluster_.config().request_timeout);
   if (is_closed_) return false;
   const auto error = answer ? answer->error_code : client_error(answer.error()).code;
   if (error == ErrorCode::none) {
@@ -201,12 +211,30 @@ void GroupMembership::on_join_error(ErrorCode error, const std::string& member_i
       break;
   }
   if (concerns_coordinator(error)) forget_coordinator();
-  if (is_retriable(error)) return back_off();
+  if (is_retriable(error)) return pause_after_failed_join();
   fail(error, "join");
 }
 
+void GroupMembership::pause_after_failed_join() {
+  const auto pause = cluster_.config().library->pause_after_failed_join;
+  if (!pause) return back_off();
+  member_id_.clear();
+  generation_ = no_generation;
+  node_.sleep_for(*pause);
+}
+
+void GroupMembership::count_heartbeat_failure() {
+  const auto tolerated = cluster_.config().library->tolerated_heartbeat_failures;
+  if (tolerated && ++heartbeat_failures_ > *tolerated) {
+    heartbeat_failures_ = 0;
+    is_rejoin_wanted_ = true;
+    changed_.notify_all();
+  }
+}
+
 void GroupMembership::keep_alive() {
-  if (node_.now() - last_poll_ > options_.max_poll_interval) {
+  const auto liveness = cluster_.config().library->liveness;
+  if (liveness == Liveness::polling && node_.now() - last_poll_ > options_.max_poll_interval) {
     // The application has stopped polling: give its partitions to somebody who does. Source:
     // K-CON-2.
     node_.record(client::PollIntervalExceeded{options_.group_id, member_id_});
@@ -223,21 +251,41 @@ void GroupMembership::keep_alive() {
     changed_.wait(next - node_.now());
     return;
   }
-  if (node_.now() - last_alive_ > options_.session_timeout) forget_coordinator();
-  if (!find_coordinator()) return back_off();
-  heartbeat();
+  if (liveness == Liveness::heartbeats_between_records && last_poll_ < next) {
+    changed_.wait();
+    return;
+  }
+  if (!cluster_.config().library->tolerated_heartbeat_failures &&
+      node_.now() - last_alive_ > options_.session_timeout)
+    forget_coordinator();
+  if (knows_coordinator()) return heartbeat();
+  // Java's heartbeat thread sleeps after it has begun to look, while poll() goes on returning records.
+  if (find_coordinator()) {
+    last_alive_ = node_.now();
+  } else {
+    count_heartbeat_failure();
+  }
+  back_off();
 }
 
 void GroupMembership::heartbeat() {
   const auto generation = generation_;
   last_heartbeat_ = node_.now();
+  const auto& library = *cluster_.config().library;
+  auto timeout = cluster_.config().request_timeout;
+  if (!library.tolerated_heartbeat_failures) timeout = std::min(timeout, options_.session_timeout);
   const auto answer = coordinator()->call(
       HeartbeatRequest{options_.group_id, generation, member_id_, options_.group_instance_id},
-      std::min(cluster_.config().request_timeout, options_.session_timeout));
+      timeout);
   if (is_closed_ || phase_ != Phase::stable || generation != generation_) return;  // an old answer
   const auto error = answer ? answer->error_code : client_error(answer.error()).code;
+  if (error == ErrorCode::unknown_member_id && library.rejoins_with_unknown_id) {
+    is_rejoin_wanted_ = true;
+    return changed_.notify_all();
+  }
   switch (error) {
     case ErrorCode::none:
+      heartbeat_failures_ = 0;
       last_alive_ = node_.now();
       return;
     case ErrorCode::rebalance_in_progress:
@@ -255,7 +303,10 @@ void GroupMembership::heartbeat() {
     default:
       break;
   }
-  if (concerns_coordinator(error)) forget_coordinator();
+  const bool tries_again = !answer && heartbeat_failures_ < library.tolerated_heartbeat_failures;
+  if (concerns_coordinator(error) && !tries_again) forget_coordinator();
+  if (tries_again) last_heartbeat_ -= options_.heartbeat_interval;
+  count_heartbeat_failure();
   back_off();
 }
 
@@ -304,6 +355,10 @@ Outcome<> GroupMembership::commit(const Offsets& offsets, bool as_member, Durati
       }
     }
     if (!result && !is_retriable(error)) node_.probe(commit_refused);
+    if (!result && as_member && cluster_.config().library->rejoins_after_failed_commit) {
+      is_rejoin_wanted_ = true;
+      return result;
+    }
     if (result || !is_retriable(error) || node_.now() + cluster_.config().retry_backoff > deadline)
       return result;
     back_off();
@@ -341,14 +396,14 @@ std::optional<Outcome<>> GroupMembership::commit_once(const Offsets& offsets, bo
         {partition.partition, committed.offset, committed.leader_epoch, committed.metadata});
   }
   const auto number = commits_;
-  auto* channel = coordinator();
-  if (const auto connected = channel->connect(); !connected) {
+  auto* connection = coordinator();
+  if (const auto connected = connection->connect(); !connected) {
     forget_coordinator();
     return client_error(connected.error());
   }
   // Java sends queued requests in order, so the later commit is the one that stays.
   if (may_be_dropped && number != commits_) return std::nullopt;
-  const auto answer = channel->call(std::move(request), cluster_.config().request_timeout);
+  const auto answer = connection->call(std::move(request), cluster_.config().request_timeout);
   if (!answer) {
     forget_coordinator();
     return client_error(answer.error());

@@ -90,16 +90,18 @@ class GroupMembership {
   /// Blocks unless the coordinator is known.
   Outcome<> find_coordinator();
   /// Null while it is unknown.
-  Channel* coordinator();
+  BrokerConnection* coordinator();
   void forget_coordinator() { coordinator_.reset(); }
 
  private:
   enum class Phase : std::uint8_t { unjoined, joining, stable };
 
   void join_once();
-  bool sync(Channel& channel, const JoinGroupResponse& joined);
+  bool sync(BrokerConnection& connection, const JoinGroupResponse& joined);
   void on_join_error(ErrorCode error, const std::string& member_id);
+  void pause_after_failed_join();
   void keep_alive();
+  void count_heartbeat_failure();
   void heartbeat();
   void lose(bool forgets_member_id);
   void fail(ErrorCode error, const std::string& deed);
@@ -126,8 +128,9 @@ class GroupMembership {
   std::optional<kafka::Error> fatal_;
   std::optional<sim::Address> coordinator_;
   Instant last_poll_{};
-  Instant last_heartbeat_{};  // sent or joined
-  Instant last_alive_{};      // the coordinator has answered well
+  Instant last_heartbeat_{};    // sent or joined
+  Instant last_alive_{};        // the coordinator has answered well
+  int heartbeat_failures_ = 0;  // in a row
   std::uint64_t commits_ = 0;
   sim::Signal& changed_;
 };

@@ -28,6 +28,7 @@ struct ProducerBatch {
   Instant not_before{};       // a retry waits until then
   LeaderEpoch sent_to_epoch = no_leader_epoch;
   bool is_on_the_wire = false;
+  bool was_unanswered = false;  // its last attempt
 
   // Idempotence; absent until it is sent for the first time (K-PRD-21).
   ProducerId producer_id = no_producer_id;

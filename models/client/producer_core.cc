@@ -4,7 +4,9 @@
 #include <utility>
 
 #include "models/client/defects.h"
+#include "models/client/error_texts.h"
 #include "models/client/facts.h"
+#include "models/client/library_behaviour.h"
 #include "models/client/probes.h"
 #include "models/client/transaction_defects.h"
 #include "models/protocol/init_producer_id.h"
@@ -85,6 +87,7 @@ SendHandle ProducerCore::send(ProducerRecord record, SendCallback callback) {
     if (const auto open = transactions_->check_open(); !open) return refuse(-1, open.error());
   }
 
+  state->topic = record.topic;
   const auto count = await_topic(record.topic, record.partition.value_or(-1));
   if (!count) return refuse(-1, count.error());
   const bool sticks = is_sticky(record);
@@ -153,9 +156,10 @@ std::int32_t ProducerCore::ask_partitioner(const std::string& topic, const Recor
     if (cluster_.metadata().leader({topic, i})) available.push_back(i);
   }
   const auto partition = named_.partition_for(topic, record.key, count, available);
-  // The Java client asks a partitioner once more before it begins a batch. Round-robin so passes
+  // Before 4.0 the Java client asks once more before it begins a batch. Round-robin so passes
   // over every other partition while each record begins one (KAFKA-9965).
-  const bool asks_again = config_.partitioning == Partitioning::round_robin &&
+  const bool asks_again = config_.client.library->asks_partitioner_twice &&
+                          config_.partitioning == Partitioning::round_robin &&
                           accumulator_.begins_batch({topic, partition}, record);
   return asks_again ? named_.partition_for(topic, record.key, count, available) : partition;
 }
@@ -209,13 +213,13 @@ void ProducerCore::abandon() {
   if (is_closed_) return;
   is_closing_ = true;
   is_closed_ = true;
-  apply(accumulator_.abort(ErrorCode::unknown_server_error, "Producer is closed forcefully."),
+  apply(accumulator_.abort(ErrorCode::unknown_server_error, std::string(client::closed_producer)),
         ErrorCode::unknown_server_error);
   while (!pending_.empty()) {  // those that still wait for metadata or room
     finish({pending_.begin()->first,
-            {},
+            {pending_.begin()->second->topic, -1},
             ErrorCode::unknown_server_error,
-            "Producer is closed forcefully."});
+            std::string(client::closed_producer)});
   }
   lifecycle_.notify_all();
   progress_.notify_all();
@@ -263,7 +267,7 @@ void ProducerCore::keep_metadata() {
     (void)cluster_.refresh();  // what failed is asked for again
     add_links();
     wake_links();
-    node_.sleep_for(config_.client.retry_backoff);  // never asks more often
+    cluster_.pause_after_refresh();
   }
 }
 

@@ -21,6 +21,7 @@ struct SendHandle::State {
   explicit State(sim::Node& node) : finished(node, "a record's acknowledgement") {}
   std::optional<Outcome<RecordMetadata>> result{};
   SendCallback callback{};
+  std::string topic{};
   std::int64_t key_digest = 0;
   std::int64_t value_digest = 0;
   sim::EventId sent{};  // the fact that says so: the cause of what becomes of the record
@@ -53,7 +54,7 @@ class ProducerCore : public std::enable_shared_from_this<ProducerCore> {
     CorrelationId id{};
     std::vector<BatchId> batches{};
     Instant sent_at{};
-    Channel* channel = nullptr;  // it went out on; lives as long as the cluster client
+    BrokerConnection* connection = nullptr;  // it went out on; lives as long as the cluster client
   };
   // One broker: what is under way to it, and the signals of its two tasks.
   struct Link {
@@ -90,7 +91,7 @@ class ProducerCore : public std::enable_shared_from_this<ProducerCore> {
   /// The fact that says that the batch's first record was sent.
   sim::EventId sent_first(const ProducerBatch& batch) const;
   ProduceRequest request_of(const std::vector<BatchId>& batches) const;
-  void transmit(Link& link, Channel& channel, const std::vector<BatchId>& batches);
+  void transmit(Link& link, BrokerConnection& connection, const std::vector<BatchId>& batches);
   void on_response(const InFlight& request, const ProduceResponse& response);
   void on_broken(const InFlight& request, ErrorCode error);
   void apply(const AccumulatorEffects& effects, ErrorCode error);

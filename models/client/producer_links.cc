@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "models/client/library_behaviour.h"
 #include "models/client/probes.h"
 #include "models/client/producer_core.h"
 #include "models/protocol/milliseconds.h"
@@ -64,12 +65,17 @@ void ProducerCore::send_to(Link& link) {
       link.work.wait(*ready - node_.now());
       continue;
     }
-    auto* channel = cluster_.channel(link.broker, "data");
-    const bool was_connected = channel && channel->is_connected();
-    if (!channel || !channel->connect()) {
+    auto* connection = cluster_.connection(link.broker);
+    const bool was_connected = connection && connection->check_ready();
+    if (!connection || !connection->connect()) {
       cluster_.request_refresh();
+      if (config_.client.library->counts_failed_connects) {
+        for (const auto id : accumulator_.drain(link.broker, led_by(link.broker), node_.now()))
+          apply(accumulator_.on_error(id, ErrorCode::network_exception, no_offset, node_.now()),
+                ErrorCode::network_exception);
+      }
       const auto retry_at =
-          channel ? channel->next_attempt() : node_.now() + config_.client.retry_backoff;
+          connection ? connection->next_attempt() : node_.now() + config_.client.retry_backoff;
       link.work.wait(std::max(retry_at - node_.now(), Duration(1)));
       continue;
     }
@@ -79,7 +85,7 @@ void ProducerCore::send_to(Link& link) {
     if (drained.empty()) {
       link.work.wait(config_.client.retry_backoff);
     } else {
-      transmit(link, *channel, drained);
+      transmit(link, *connection, drained);
     }
   }
 }
@@ -88,7 +94,8 @@ ProduceRequest ProducerCore::request_of(const std::vector<BatchId>& batches) con
   ProduceRequest request;
   request.acks = config_.acks;
   request.transactional_id = config_.transactional_id;
-  request.timeout_ms = milliseconds(config_.client.request_timeout);
+  request.timeout_ms =
+      milliseconds(config_.replication_timeout.value_or(config_.client.request_timeout));
   for (const auto id : batches) {
     const auto& batch = *accumulator_.find(id);
     wire::BatchHeader header;
@@ -106,11 +113,12 @@ ProduceRequest ProducerCore::request_of(const std::vector<BatchId>& batches) con
   return request;
 }
 
-void ProducerCore::transmit(Link& link, Channel& channel, const std::vector<BatchId>& batches) {
+void ProducerCore::transmit(Link& link, BrokerConnection& connection,
+                            const std::vector<BatchId>& batches) {
   auto request = request_of(batches);
   node_.set_cause(sent_first(*accumulator_.find(batches.front())));
   if (config_.acks == 0) {
-    const auto sent = channel.send_unanswered(std::move(request));
+    const auto sent = connection.send_unanswered(std::move(request));
     for (const auto id : batches) {
       if (sent) {
         apply(accumulator_.on_success(id, no_offset, no_timestamp), ErrorCode::none);
@@ -120,13 +128,13 @@ void ProducerCore::transmit(Link& link, Channel& channel, const std::vector<Batc
     }
     return;
   }
-  const auto id = channel.send_in(
+  const auto id = connection.send_in(
       transactions_ ? transactions_->produce_version() : std::int16_t{-1}, std::move(request));
   if (!id) {
     on_broken({{}, batches, {}}, ErrorCode::network_exception);
     return;
   }
-  link.in_flight.push_back({*id, batches, node_.now(), &channel});
+  link.in_flight.push_back({*id, batches, node_.now(), &connection});
   link.answers.notify_all();
 }
 
@@ -138,19 +146,21 @@ void ProducerCore::receive_from(Link& link) {
     }
     const auto request = link.in_flight.front();
     // Not asked for by broker: metadata may have forgotten the broker since the request was sent.
-    Channel* channel = request.channel;
-    const auto left =
-        std::max(request.sent_at + config_.client.request_timeout - node_.now(), Duration::zero());
-    const auto response = channel->await<ProduceResponse>(request.id, left);
+    BrokerConnection* connection = request.connection;
+    const auto& library = *config_.client.library;
+    auto deadline = request.sent_at + config_.client.request_timeout;
+    if (const auto* batch = accumulator_.find(request.batches.front());
+        batch != nullptr && library.ends_requests_at_expiry)
+      deadline = std::min(deadline, batch->created + config_.delivery_timeout);
+    const auto left = std::max(deadline - node_.now(), Duration::zero());
+    const auto response = connection->await<ProduceResponse>(request.id, left);
     link.in_flight.pop_front();
     if (response) {
       on_response(request, *response);
     } else {
-      const auto error = client_error(response.error()).code;
-      // A frozen leader still accepts connections, so nothing else would tell that it is replaced.
-      if (error == ErrorCode::request_timed_out) cluster_.note_timeout(channel->address());
-      on_broken(request, error);
+      on_broken(request, client_error(response.error()).code);
     }
+    if (library.expires_whole_partitions) lifecycle_.notify_all();
     link.work.notify_all();
   }
 }

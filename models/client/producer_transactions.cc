@@ -1,5 +1,6 @@
 // Joins the producer's batches to its transactions. Source: K-TXN-3, K-TXN-5, K-TXN-60.
 
+#include "models/client/error_texts.h"
 #include "models/client/facts.h"
 #include "models/client/producer_core.h"
 
@@ -47,7 +48,8 @@ Outcome<> ProducerCore::end_transaction(bool commits) {
       [this] { return is_closed_ || (accumulator_.is_empty() && !transactions_->is_adding()); },
       config_.max_block);
   accumulator_.end_flush();
-  if (is_closed_) return Error{ErrorCode::unknown_server_error, "Producer is closed forcefully."};
+  if (is_closed_)
+    return Error{ErrorCode::unknown_server_error, std::string(client::closed_producer)};
   if (!is_flushed)
     return Error{ErrorCode::request_timed_out, "Timeout expired while awaiting EndTxn"};
   if (auto done = transactions_->end(commits, deadline); !done) return done;

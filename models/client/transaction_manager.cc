@@ -59,7 +59,7 @@ TransactionManager::TransactionManager(ClusterClient& cluster, const ProducerCon
 
 // ---- requests ----
 
-Outcome<Channel*> TransactionManager::connect_to(const Coordinator& coordinator) {
+Outcome<BrokerConnection*> TransactionManager::connect_to(const Coordinator& coordinator) {
   if (!coordinators_.contains(coordinator)) {
     const auto found =
         cluster_.call_any(FindCoordinatorRequest{coordinator.second, coordinator.first});
@@ -67,8 +67,8 @@ Outcome<Channel*> TransactionManager::connect_to(const Coordinator& coordinator)
     if (found->error_code != ErrorCode::none) return Error{found->error_code, "FindCoordinator"};
     coordinators_[coordinator] = {found->host, static_cast<std::uint16_t>(found->port)};
   }
-  Channel& channel = cluster_.channel(coordinators_.at(coordinator), "coordinator");
-  if (channel.connect() && !is_closed_) return &channel;
+  BrokerConnection& connection = cluster_.coordinator(coordinators_.at(coordinator));
+  if (connection.connect() && !is_closed_) return &connection;
   coordinators_.erase(coordinator);
   return Error{ErrorCode::coordinator_not_available};
 }
@@ -79,10 +79,10 @@ Outcome<typename Request::Response> TransactionManager::call_once(const Coordina
                                                                   const Request& request) {
   const auto connected = connect_to(coordinator);
   if (!connected) return connected.error();
-  Channel& channel = **connected;
-  const auto sent = channel.send_in(version, request);
+  BrokerConnection& connection = **connected;
+  const auto sent = connection.send_in(version, request);
   auto response =
-      sent ? channel.await<typename Request::Response>(*sent, config_.client.request_timeout)
+      sent ? connection.await<typename Request::Response>(*sent, config_.client.request_timeout)
            : sent.error();
   if (!response) note_lost(Request::api_key);
   const auto error = response ? first_error(*response) : ErrorCode::coordinator_not_available;

@@ -59,7 +59,7 @@ class TransactionManager {
   using Coordinator = std::pair<CoordinatorKeyType, std::string>;
 
   Coordinator own_coordinator() const { return {CoordinatorKeyType::transaction, id_}; }
-  Outcome<Channel*> connect_to(const Coordinator& coordinator);
+  Outcome<BrokerConnection*> connect_to(const Coordinator& coordinator);
   template <class Request>
   Outcome<typename Request::Response> call_once(const Coordinator& coordinator,
                                                 std::int16_t version, const Request& request);

@@ -40,7 +40,7 @@ Channel::Channel(sim::Node& node, Options options)
           format("channel/{}/{}", options_.client_id, to_string(options_.address)))),
       changed_(node, "an answer on a channel") {}
 
-Status Channel::connect() {
+Status Channel::connect(Duration timeout) {
   if (is_connected()) return {};
   // A task that still receives from the closed connection must have left it before it is replaced.
   changed_.wait_until([this] { return !is_connecting_ && !is_receiving_; });
@@ -50,7 +50,7 @@ Status Channel::connect() {
   close_because(
       {ErrorCode::connection_reset, format("the connection to {} was lost", options_.address)});
   is_connecting_ = true;
-  auto connection = node_.connect(options_.address, options_.connect_timeout);
+  auto connection = node_.connect(options_.address, timeout);
   is_connecting_ = false;
   changed_.notify_all();
   if (connection) {

@@ -37,8 +37,10 @@ class Channel {
 
   /// Connects unless connected. Blocks for the handshake. Errors: connection_refused, unreachable,
   /// timed_out; while the backoff lasts, the last failure again, at once.
-  Status connect();
+  Status connect() { return connect(options_.connect_timeout); }
+  Status connect(Duration timeout);
   bool is_connected() const { return connection_.is_open(); }
+  bool has_peer_closed() const { return connection_.has_peer_closed(); }
   const sim::Address& address() const { return options_.address; }
   /// When connect() will try again; in the past where it would at once.
   Instant next_attempt() const { return next_attempt_; }

@@ -25,7 +25,8 @@ TEST(Uuids, PrintAsThirtyTwoDigits) {
 }
 
 TEST(TopicPartition, IsNamedAtEveryLength) {
-  for (std::string topic; topic.size() < 20; topic += 'a') {
+  EXPECT_EQ(to_string(TopicPartition{}), "");
+  for (std::string topic = "a"; topic.size() < 20; topic += 'a') {
     for (const int number : {0, 9, 10, 99, 100, -1, INT32_MIN})
       EXPECT_EQ(to_string(TopicPartition{topic, number}), topic + "-" + std::to_string(number));
   }

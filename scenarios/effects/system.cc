@@ -34,7 +34,7 @@ class EffectsPart : public Part {
     if (programs.empty())
       root.fail("effects", "expected a [[program]] to send the inputs to, found none");
     const auto* cluster = root.table_value().find("cluster");
-    if (has_real_servers(root.table_value()) ||
+    if (has_real_servers(root.table_value()) || has_real_clients(root.table_value()) ||
         (cluster != nullptr && effects::text_at(*cluster, "runtime") == "observed"))
       root.fail("effects", "needs the modelled brokers and workers; on real ones, use `leads-to`");
     for (const auto& input : plan_->inputs) {

@@ -161,7 +161,7 @@ std::vector<ExcuseCase> connect_cases() {
 
       {"connect.failed-task", {"defects/poison-record"}, unknown(no_fault)},
       {"connect.lost-task-configs",
-       {"pipeline-swarm", 810964},
+       {races + "lost-task-configs", 84},
        unknown(with<connect::TasksCommitted>([](auto& fact) { fact.inconsistent = true; }))},
       {"connect.source-filter", filtered_by("connector.0.json/"),
        found_by("rows-converge", without<connect::SourceRecordSkipped>())},
@@ -226,7 +226,7 @@ std::vector<ExcuseCase> connect_cases() {
        {polled("datetime(6)", "'2024-03-01 12:00:00.123456'")},
        arriving_as<other_moment>()},
       {"jdbc.no-socket-timeout",
-       {"users-table-to-replica", 55002765, {"first-start=true"}},
+       {races + "no-socket-timeout", 1},
        run_with({}, "jdbc-source.reads-nothing")},
 
       {"cdc.lost-position",
@@ -244,7 +244,7 @@ std::vector<ExcuseCase> connect_cases() {
       {"cdc.unlogged-change", {unlogged}, without<database::ChangeUnlogged>()},
       {"cdc.no-row-events", {unlogged}, without<database::ChangeUnlogged>()},
       {"cdc.half-a-change",
-       {"cdc-swarm", 810605},
+       {"cdc-swarm", 9210286},
        {.defect = "cdc.skip-rest-of-transaction",
         .runs_again = true,
         .scenario = "defects/long-transaction",
@@ -253,7 +253,9 @@ std::vector<ExcuseCase> connect_cases() {
        {"tables-cdc-snapshot-overlap"},
        without<connect::SnapshotTaken, sim::FaultStruck, database::RowUpdated>()},
       {"cdc.between-snapshots", {"tables-cdc-two-snapshots"}, without<connect::SnapshotTaken>()},
-      {"cdc.zombie-source", {"cdc-swarm", 810245}, with<database::RowUpdated>([](auto& fact) {
+      {"cdc.zombie-source",
+       {"cdc-swarm", 810245, {"strategy=random:89us"}},
+       with<database::RowUpdated>([](auto& fact) {
          if (fact.table.starts_with("copy.")) fact.before.back().value = "0";
        })},
       {"cdc.dropped-delete",

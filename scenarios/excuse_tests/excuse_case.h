@@ -14,6 +14,10 @@ namespace logquake::scenario::excuse_tests {
 using Texts = std::vector<std::string>;
 using Listener = std::function<void(const sim::TraceEvent&)>;
 
+/// These shrunk runs meet a rare race in some of their seeds. After a change of the models,
+/// `logquake hunt FILE --forbid CLAUSE` finds such a seed again.
+inline const std::string races = "../excuse_tests/races/";
+
 struct CoveredRun {
   std::string scenario{};  // a name in the library, or the text of a scenario
   std::uint64_t seed = 1;

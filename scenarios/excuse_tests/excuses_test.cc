@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <iostream>
@@ -205,10 +206,18 @@ bool is_explained(const std::string& message,
   return false;
 }
 
+/// A corrected model shifts the timing of a run, and a rare race may then be missed. To find it
+/// again with the same settings and faults, try EXCUSE_STRATEGY=random:Nus for several N.
+ExcuseCase with_chosen_strategy(ExcuseCase own) {
+  if (const char* strategy = std::getenv("EXCUSE_STRATEGY"))
+    own.covered.sets.push_back(format("strategy={}", strategy));
+  return own;
+}
+
 class Excuses : public ::testing::TestWithParam<std::size_t> {};
 
 TEST_P(Excuses, CoverARunAndNotItsNearMiss) {
-  const auto [excuse, covered, near_miss] = all_cases().at(GetParam());
+  const auto [excuse, covered, near_miss] = with_chosen_strategy(all_cases().at(GetParam()));
   const auto scenario = scenario_for(covered);
   const auto other = scenario_for(
       near_miss.scenario.empty() ? covered : CoveredRun{near_miss.scenario}, near_miss);
@@ -319,7 +328,7 @@ class KnownHazards : public ::testing::TestWithParam<std::size_t> {};
 
 // The near miss is the same violation, for a watch that has not seen the hazard's cause.
 TEST_P(KnownHazards, AreNamedOnlyWithTheirEvidence) {
-  const auto [excuse, covered, near_miss] = hazard_cases().at(GetParam());
+  const auto [excuse, covered, near_miss] = with_chosen_strategy(hazard_cases().at(GetParam()));
   const auto scenario = scenario_for(covered);
   std::vector<std::unique_ptr<Checker>> informed;
   std::vector<std::unique_ptr<Checker>> uninformed;

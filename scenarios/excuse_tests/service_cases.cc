@@ -78,6 +78,15 @@ std::vector<ExcuseCase> service_cases() {
   const std::string each_minute = "cron = \"0 * * * * *\"\nshedlock.at_most_for = \"50s\"\n";
   const std::string replay = "service.1.replay=select id from notices where user = ? and id > ?";
   return {
+      {"kafka.begins-by-duration",
+       {listening("do = \"work 1ms\"\nproperties = \"metadata.max.age.ms=10000\\n"
+                  "auto.offset.reset=by_duration:PT1S\"",
+                  "[[fault]]\nat = \"1s\"\ninvoke = { action = \"grow-topic\", argument = \"orders "
+                  "partitions=3\" }\n"),
+        1,
+        {"cluster.version=4.3", "cluster.administered=true",
+         "workload.0.properties=metadata.max.age.ms=500"}},
+       with<client::PositionSet>([](auto& fact) { fact.why = "committed"; })},
       {"kafka.begins-at-latest",
        {listening("do = \"work 1ms\"\nproperties = \"metadata.max.age.ms=10000\"",
                   "[[fault]]\nat = \"0s\"\ninvoke = { action = \"grow-topic\", argument = \"orders "
@@ -183,7 +192,7 @@ std::vector<ExcuseCase> service_cases() {
          fact.value = "1";
        })},
       {"streams.failed-thread",
-       {"streams-swarm", 700527},
+       {"streams-swarm", 9210790},
        run_with({}, "streams.processes-nothing")},
       {"streams.renamed-store",
        {"streams-renamed-store"},
@@ -193,7 +202,7 @@ std::vector<ExcuseCase> service_cases() {
        run_with({}, "streams.processes-nothing")},
       {"streams.early-null", {"streams-swarm", 700862}, run_with({}, "streams.join-beyond-bounds")},
       {"streams.stale-join",
-       {"streams-swarm", 700834},
+       {"streams-swarm", 9200184},
        with<streams::OperatorEmitted>([](auto& fact) {
          if (fact.value) *fact.value += "?";
        })},

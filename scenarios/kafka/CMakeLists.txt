@@ -94,6 +94,7 @@ logquake_library(kafka_system
     workloads/final_read.cc
     workloads/produce_load.cc
     workloads/produce_workload.cc
+    workloads/workload_clients.cc
     world/ailing_brokers.cc
     world/cluster_world.cc
     world/longest_timeout.cc

@@ -134,6 +134,14 @@ inline constexpr Excuse begins_at_latest{
     .covers = "records below that position",
     .harms = {Harm::loss}};
 
+inline constexpr Excuse begins_by_duration{
+    .name = "kafka.begins-by-duration",
+    .clause = "K-CON-14",
+    .allowed_by = "auto.offset.reset=by_duration",
+    .when = "a group without a valid offset started at the first record within that duration",
+    .covers = "records below that position",
+    .harms = {Harm::loss}};
+
 inline constexpr Excuse long_timeout{
     .name = "kafka.long-timeout",
     .clause = "K-INV-81",
@@ -348,6 +356,7 @@ inline constexpr std::array of_kafka{&acks_1,
                                      &forgotten_sequence,
                                      &unknown_producer,
                                      &begins_at_latest,
+                                     &begins_by_duration,
                                      &long_timeout,
                                      &isr_is_gone,
                                      &stale_metadata,

@@ -101,7 +101,7 @@ class KafkaRemedies {
     if (is({excuses::slow_poll, excuses::slow_transaction, excuses::short_poll_interval}))
       poll_fewer_records();
     if (is({excuses::long_timeout})) rejoin_sooner();
-    if (is({excuses::begins_at_latest, excuses::no_offset_reset})) {
+    if (is({excuses::begins_at_latest, excuses::begins_by_duration, excuses::no_offset_reset})) {
       for (const auto& each : clients("consumer")) {
         if (!each.value("auto.offset.reset").empty() ||
             each.levels[0].section.path.starts_with("service"))

@@ -116,12 +116,12 @@ TEST_F(AimedFaults, ReplayAsScriptedStepsAndWaitForTheirTime) {
 
 TEST_F(AimedFaults, DoNotRestartAFollowerWhileTheLastInSyncReplicaWaitsForItsPowerLoss) {
   const auto kafka = LOGQUAKE_SOURCE_DIR + "/benchmarks/sound/kafka.toml";
-  constexpr std::uint64_t seed = 6300929;  // A rebalance triggers its first attack 13 s late.
+  constexpr std::uint64_t seed = 6300929;
   const auto scenario = aimed(kafka);
+  // Its second attack restarts the broker that it has killed. Here it comes 3 s after its limit.
   auto overlapping = concrete(scenario, catalog_, seed, strategy_for(scenario, seed)).value();
-  for (auto& step : overlapping.plan.steps) {
-    if (auto* on = std::get_if<sim::OnFact>(&step.when)) on->until.reset();
-  }
+  auto& on = std::get<sim::OnFact>(overlapping.plan.steps.at(3).when);
+  on.since = std::exchange(on.until, std::nullopt).value() + 3s;
 
   EXPECT_EQ(run(scenario, {.seed = seed}).report.verdict, report::Verdict::passed);
   EXPECT_EQ(run(overlapping, {.seed = seed}).report.verdict, report::Verdict::violated);
@@ -130,7 +130,7 @@ TEST_F(AimedFaults, DoNotRestartAFollowerWhileTheLastInSyncReplicaWaitsForItsPow
 TEST_F(AimedFaults, WaitForASinkWhoseJoinGroupIsLostAndWhoseBacklogOnlyRepeatsRows) {
   const auto scenario = aimed(LOGQUAKE_SOURCE_DIR + "/benchmarks/sound/mariadb.toml");
 
-  const auto report = run(scenario, {.seed = 6301420}).report;
+  const auto report = run(scenario, {.seed = 9300004}).report;
 
   EXPECT_EQ(report.verdict, report::Verdict::passed) << report.stop;
   EXPECT_GT(report.simulated, 5min);

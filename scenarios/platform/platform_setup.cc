@@ -84,6 +84,8 @@ void PlatformSetup::refuse_missing_runtimes(TableReader& root) const {
   if (shared_->server_runtime == nullptr) {
     for (const auto* table : {"cluster", "connect"})
       expect_model(runtime_of(document, table), table, root.problems());
+    for (const auto* table : real_client_tables(document))
+      expect_model(table->find("runtime"), "workload", root.problems());
   }
   const auto* databases = document.find("database");
   if (databases == nullptr || shared_->database_runtime != nullptr) return;

@@ -1,6 +1,11 @@
-# Kafka's real brokers and Connect workers in place of their models.
+# Kafka's real brokers, Connect workers and client libraries in place of their models.
 logquake_library(real_servers
   SOURCES
+    clients/driven_consumer.cc
+    clients/driven_producer.cc
+    clients/driver_process.cc
+    clients/installed_library.cc
+    clients/real_clients.cc
     fault_translation.cc
     fetch_jars.cc
     harm_origins.cc
@@ -33,6 +38,12 @@ logquake_library(real_servers
 logquake_embed(logquake_real_servers pinned-jars.txt pinned_jars_text)
 logquake_embed(logquake_real_servers class-training.toml class_training_toml)
 logquake_embed(logquake_real_servers WarmKafka.java warm_kafka_java)
+logquake_embed(logquake_real_servers clients/drivers/ClientDriver.java client_driver_java)
+logquake_embed(logquake_real_servers clients/drivers/SpringDriver.java spring_driver_java)
+foreach(file driver.py driver.js driver.go sarama.go kafka_go.go franz_go.go)
+  string(MAKE_C_IDENTIFIER ${file} symbol)
+  logquake_embed(logquake_real_servers clients/drivers/${file} ${symbol})
+endforeach()
 
 logquake_test(user_programs
   SOURCES confirm_test.cc read_back_test.cc

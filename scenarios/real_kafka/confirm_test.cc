@@ -206,14 +206,16 @@ class ObservedKafka : public OtherSettings {
 TEST_F(RealScenario, LetsTheForbiddenHarmDecide) {
   const auto forbidding = [this](const std::string& harm) {
     return *confirm(read(producer + R"(properties = "enable.idempotence=false"
-[[workload]]
-type = "consume"
-topics = ["orders"]
-properties = "auto.offset.reset=latest"
 [cluster]
 version = "4.3"
 [[fault]]
-at = "1s"
+at = "10s"
+power_loss = { node = "leader-of:orders-0", fate = "lost" }
+[[fault]]
+at = "11s"
+restart = { node = "crashed" }
+[[fault]]
+at = "18s"
 invoke = { action = "fail-requests", argument = "Produce drop=connection topic=orders" }
 [[expect]]
 allow = "loss"
@@ -221,10 +223,10 @@ forbid = ")" + harm + "\"\n"),
                     ObservedKafka(), {.runs = 1});
   };
 
-  const auto of_brokers = forbidding("duplicates");
+  const auto of_brokers = forbidding("loss");
   EXPECT_EQ(headline_of(of_brokers), "confirmed on Kafka 4.3.1");
   EXPECT_EQ(of_brokers.runs.at(0).verdict, "passed");
-  EXPECT_EQ(headline_of(forbidding("loss")),
+  EXPECT_EQ(headline_of(forbidding("duplicates")),
             "cannot be confirmed: its cause is in a part that stays a model: clients");
 }
 
@@ -234,6 +236,11 @@ const Symptom acks_1{.kind = report::HarmKind::loss,
                      .where = flow,
                      .entry = "kafka.acks-1"};
 
+Value document_of(const std::string& text) {
+  Problems problems("real.toml");
+  return parse_document(text, problems).value();
+}
+
 Confirmation judged(std::vector<Symptom> of_model, std::vector<Symptom> of_real,
                     const std::string& doubt = "", std::vector<std::string> dropped_faults = {}) {
   Confirmation all{.dropped_faults = std::move(dropped_faults),
@@ -241,7 +248,7 @@ Confirmation judged(std::vector<Symptom> of_model, std::vector<Symptom> of_real,
                    .runs = {{.doubt = doubt,
                              .flows = {{report::PipelineStage::produce, flow, 9}},
                              .harms = std::move(of_real)}}};
-  judge(all, real_kafka(), Value(), {});
+  judge(all, real_kafka(), document_of(R"(workload = [{ type = "consume" }])"), {});
   return all;
 }
 
@@ -273,6 +280,34 @@ TEST(Confirmation, NeitherConfirmsNorDeniesACauseThatOnlyAModelShows) {
   EXPECT_EQ(all.result, confirm::RealVerdict::unconfirmable);
   EXPECT_EQ(all.findings.size(), 1U);
   EXPECT_EQ(judged({seen}, {expired}).result, confirm::RealVerdict::real_only);
+}
+
+TEST(Confirmation, OfAClientsHarmNeedsThatClientToBeReal) {
+  auto acks_0 = acks_1;
+  acks_0.entry = "kafka.acks-0";
+  const auto why = [&acks_0](const std::string& text) {
+    return real_kafka().why_unobservable(document_of(text), acks_0);
+  };
+  const std::string real = R"({ type = "produce", runtime = "real" })";
+
+  EXPECT_EQ(why("workload = [" + real + R"(, { type = "consume" }])"), "");
+  EXPECT_PRED2(has, why("workload = [" + real + R"(, { type = "produce" }])"), "stays a model");
+  EXPECT_PRED2(has, why("connect = {}\nworkload = [" + real + "]"), "stays a model");
+}
+
+TEST(Confirmation, DoesNotLookForTheFailedSendsOfARealWorker) {
+  const auto document = document_of(R"(connect.runtime = "real"
+workload = [{ type = "produce", topic = "orders", runtime = "real" }])");
+  const auto why = [&document](const char* topic) {
+    return real_kafka().why_unobservable(document, {.kind = report::HarmKind::outage,
+                                                    .stage = report::PipelineStage::availability,
+                                                    .where = report::topic_scope(topic),
+                                                    .scopes = {report::topic_scope(topic)},
+                                                    .entry = "kafka.client-error"});
+  };
+
+  EXPECT_EQ(why("orders"), "");
+  EXPECT_PRED2(has, why("cdc.shop.orders"), "do not show from outside");
 }
 
 TEST(Confirmation, OfAHarmlessRunNeedsAHarmlessRealRun) {

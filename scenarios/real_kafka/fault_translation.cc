@@ -1,6 +1,7 @@
 #include "scenarios/real_kafka/fault_translation.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 #include <variant>
 
@@ -13,6 +14,7 @@
 #include "scenarios/common/nodes.h"
 #include "scenarios/real_database/model_needs.h"
 #include "scenarios/real_kafka/world/placed_servers.h"
+#include "sim/base/contains.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario::real {
@@ -54,10 +56,20 @@ bool resolve(const sim::Fault& fault, std::span<sim::Target* const> targets,
   });
 }
 
+/// The others are missing on a real library, or come at another moment or with other fields.
+bool is_event_of_real_clients(std::string_view kind) {
+  constexpr auto kinds = std::to_array<std::string_view>(
+      {"client.record-acknowledged", "client.record-delivered", "client.offset-committed",
+       "client.transaction-began", "client.transaction-offset-sent", "client.transaction-ending",
+       "client.transaction-ended"});
+  return !kind.starts_with("client.") || contains(kinds, kind);
+}
+
 class FaultTranslator {
  public:
-  FaultTranslator(bool had_zookeeper, RealTranslation& result)
-      : had_zookeeper_(had_zookeeper), result_(result) {}
+  FaultTranslator(bool had_zookeeper, const std::set<std::string>& real_clients,
+                  RealTranslation& result)
+      : had_zookeeper_(had_zookeeper), real_clients_(real_clients), result_(result) {}
 
   void add(sim::FaultStep step, int number, const StruckSteps::Step& struck) {
     step.number = number;
@@ -85,7 +97,7 @@ class FaultTranslator {
   }
 
   bool is_real(std::string_view node) const {
-    if (is_real_database(node)) return true;
+    if (is_real_database(node) || real_clients_.contains(std::string(node))) return true;
     const auto group = without_number(node);
     return group == "broker" || group == "controller" || group == "zookeeper" ||
            (group == "connect" && runs_real_code(result_.document, "connect"));
@@ -123,6 +135,7 @@ class FaultTranslator {
       on->until.reset();  // The step came in time on the models, and real servers can be slower.
       if (!is_real(node) || (is_real_database(node) && !real_database::is_model_event(on->kind)))
         return true;
+      if (real_clients_.contains(node) && is_event_of_real_clients(on->kind)) return true;
       if (!partition.empty()) {
         on->where = {{"as_leader", "true"}, {"partition", to_string(partition)}};
         if (std::exchange(on->occurrence, 1) > 1) on->since = offset;
@@ -155,6 +168,7 @@ class FaultTranslator {
   }
 
   bool had_zookeeper_;
+  const std::set<std::string>& real_clients_;
   RealTranslation& result_;
   sim::FaultPlan plan_;
   std::map<int, bool> has_teller_;  // of each step that was kept
@@ -204,8 +218,8 @@ std::set<std::string> StruckSteps::nodes() const {
 }
 
 void translate_faults(const sim::FaultPlan& plan, const StruckSteps& struck, bool had_zookeeper,
-                      RealTranslation& result) {
-  FaultTranslator translator(had_zookeeper, result);
+                      const std::set<std::string>& real_clients, RealTranslation& result) {
+  FaultTranslator translator(had_zookeeper, real_clients, result);
   const auto numbers = sim::numbers_of(plan);
   for (std::size_t at = 0; at < numbers.size(); ++at) {
     if (const auto* step = struck.find(numbers[at]))

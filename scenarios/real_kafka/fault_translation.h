@@ -44,6 +44,6 @@ class StruckSteps {
 
 /// Sets the plan of `result.document`, and adds to its `changes` and `dropped_faults`.
 void translate_faults(const sim::FaultPlan& plan, const StruckSteps& struck, bool had_zookeeper,
-                      RealTranslation& result);
+                      const std::set<std::string>& real_clients, RealTranslation& result);
 
 }  // namespace logquake::scenario::real

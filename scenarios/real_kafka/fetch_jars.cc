@@ -7,13 +7,16 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <cstdlib>
 #include <cstring>
 #include <fstream>
 #include <sstream>
 #include <utility>
 
 #include "harness/run/replay_command.h"
+#include "scenarios/real_kafka/plan/installed_code.h"
 #include "sim/base/format.h"
+#include "sim/base/text.h"
 
 namespace logquake::scenario {
 
@@ -113,6 +116,28 @@ Result<std::string> run_in(const fs::path& folder, const std::string& command) {
   return Error{output.error().code, first_lines(output.error().message)};
 }
 
+Status link_java(const fs::path& folder) {
+  const char* home = std::getenv("JAVA_HOME");
+  auto found = home != nullptr && *home != '\0' ? Result<std::string>(format("{}/bin/java\n", home))
+                                                : run_in(folder, "command -v java");
+  std::error_code trouble;
+  const auto java =
+      found ? fs::canonical(found->substr(0, found->find('\n')), trouble) : fs::path();
+  if (java.empty())
+    return Error{ErrorCode::not_found,
+                 "Kafka needs Java 17 or later, and there is none in JAVA_HOME or PATH"};
+  fs::create_symlink(java, folder / java_link);
+  const auto said = run_in(folder, format("./{} -version", java_link));
+  std::string_view version = said ? *said : std::string_view();
+  version.remove_prefix(std::min(version.find('"') + 1, version.size()));
+  if (parse_number<int>(version.substr(0, version.find_first_not_of("0123456789"))).value_or(0) <
+      17)
+    return Error{
+        ErrorCode::not_found,
+        format("Kafka needs Java 17 or later, and {} is older; set JAVA_HOME", java.string())};
+  return {};
+}
+
 Status fetch_pinned_jars(const fs::path& folder) {
   std::string items;
   std::string checksums;
@@ -148,6 +173,14 @@ Status fetch_kafka(const fs::path& folder, const std::string& version) {
                                 dependency("org.apache.logging.log4j", "log4j-core", "2.25.4");
   for (const auto* artifact : {"kafka_2.13", "connect-runtime"})
     dependencies += dependency("org.apache.kafka", artifact, version);
+  return fetch_with_dependencies(folder, "libs", dependencies);
+}
+
+Status fetch_client(const fs::path& folder, const std::string& version,
+                    const std::string& spring_version) {
+  auto dependencies = dependency("org.apache.kafka", "kafka-clients", version);
+  if (!spring_version.empty())
+    dependencies += dependency("org.springframework.kafka", "spring-kafka", spring_version);
   return fetch_with_dependencies(folder, "libs", dependencies);
 }
 

@@ -12,9 +12,15 @@ namespace logquake::scenario::real {
 /// Ctrl-C ends this process too.
 Result<std::string> run_in(const std::filesystem::path& folder, const std::string& command);
 
+/// Links the folder to the Java of JAVA_HOME or PATH. Errors: not_found.
+Status link_java(const std::filesystem::path& folder);
+
 // Errors: not_found, corrupt.
 Status fetch_pinned_jars(const std::filesystem::path& folder);
 Status fetch_kafka(const std::filesystem::path& folder, const std::string& version);
+/// Fetches kafka-clients, and Spring Kafka unless its version is empty.
+Status fetch_client(const std::filesystem::path& folder, const std::string& version,
+                    const std::string& spring_version);
 /// False, and nothing is fetched, if the repository answers that it lacks this very connector.
 Result<bool> fetch_debezium(const std::filesystem::path& folder, const std::string& connector,
                             const std::string& version);

@@ -6,6 +6,7 @@
 
 #include "harness/scenario/real_databases.h"
 #include "harness/scenario/real_servers.h"
+#include "harness/scenario/workload_topics.h"
 #include "reports/judge/judge.h"
 #include "reports/stored_names.h"
 #include "scenarios/connect/excuses.h"
@@ -16,13 +17,21 @@
 namespace logquake::scenario::real {
 namespace {
 
-/// Causes that a client decides alone, so that any broker would show the same.
+/// Causes that a client decides, so that any broker would show the same.
 bool is_decided_by_client(std::string_view entry) {
   constexpr std::array own{causes::at_least_once_commits.name,
                            causes::early_commit.name,
                            causes::auto_commit.name,
                            causes::begins_at_earliest.name,
                            excuses::begins_at_latest.name,
+                           excuses::begins_by_duration.name,
+                           causes::acks_0.name,
+                           causes::client_error.name,
+                           causes::late_retry.name,
+                           causes::new_producer_epoch.name,
+                           excuses::retry_without_idempotence.name,
+                           excuses::overtaking_retry.name,
+                           excuses::renumbered_batch.name,
                            excuses::no_offset_reset.name,
                            causes::moved_offsets.name,
                            causes::rewind.name,
@@ -51,15 +60,39 @@ const char* client_of(const Symptom& harm) {
 // A `leads-to` does not say whose code it checks.
 bool has_only_real_applications(const Value& document) {
   const auto* workloads = document.find("workload");
-  const auto copies = [](const Value& workload) {
-    return workload.find("topics") != nullptr && workload.find("to") != nullptr;
+  const auto real = real_client_tables(document);
+  const auto copies = [&real](const Value& workload) {
+    return workload.find("topics") != nullptr && workload.find("to") != nullptr &&
+           !contains(real, &workload);
   };
   return document.find("program") != nullptr && document.find("service") == nullptr &&
          document.find("streams") == nullptr &&
          (workloads == nullptr || std::ranges::none_of(workloads->elements(), copies));
 }
 
-bool is_real_component(const Value& document, std::string_view component) {
+// A harm does not say which of the readers or writers it is about.
+bool has_only_real_clients(const Value& document, const Symptom& harm) {
+  const bool is_of_reader = harm.stage == report::PipelineStage::consume;
+  const bool is_of_writer = harm.stage == report::PipelineStage::produce;
+  if (document.find("service") != nullptr || document.find("streams") != nullptr ||
+      (!is_of_reader && document.find("connect") != nullptr &&
+       !runs_real_code(document, "connect")))
+    return false;
+  const auto real = real_client_tables(document);
+  const auto is_real_or_other = [&](const Value& workload) {
+    const auto* type = workload.find("type");
+    const bool reads = type != nullptr && type->text() == "consume";
+    const bool writes =
+        (type != nullptr && type->text() == "produce") || workload.find("to") != nullptr;
+    return contains(real, &workload) || !((reads && !is_of_writer) || (writes && !is_of_reader));
+  };
+  const auto* workloads = document.find("workload");
+  return workloads == nullptr || (is_real_or_other(*workloads) &&
+                                  std::ranges::all_of(workloads->elements(), is_real_or_other));
+}
+
+bool is_real_component(const Value& document, std::string_view component, const Symptom& harm) {
+  if (component == "clients") return has_only_real_clients(document, harm);
   if (component == "Connect") return runs_real_code(document, "connect");
   if (component == "database") return has_real_databases(document);
   if (component == "application") return has_only_real_applications(document);
@@ -100,8 +133,11 @@ std::string why_unobservable(const Value& document, const Symptom& harm) {
   using enum report::PipelineStage;
   constexpr std::array followed{produce, consume, commit, capture, copy, leads_to, availability};
   const auto component = component_of(harm);
-  if (component != "unknown" && !is_real_component(document, component))
+  if (component != "unknown" && !is_real_component(document, component, harm))
     return format("its cause is in a part that stays a model: {}", component);
+  if (harm.stage == availability && harm.where.starts_with(report::topic_scope("")) &&
+      !has_topic_of_workload(document, harm.scopes))
+    return "the sends of real workers and programs do not show from outside";
   if (harm.stage == report::PipelineStage::checkers)
     return component == "program" || harm.entry == report::dead_link_checker
                ? ""

@@ -5,7 +5,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <set>
@@ -15,6 +14,7 @@
 #include "harness/document/document.h"
 #include "harness/programs/loader_child.h"
 #include "harness/programs/real_host.h"
+#include "scenarios/real_kafka/clients/installed_library.h"
 #include "scenarios/real_kafka/fetch_jars.h"
 #include "scenarios/real_kafka/plan/installed_code.h"
 #include "scenarios/user_programs/facts.h"
@@ -49,26 +49,6 @@ log4j.appender.stderr.layout.ConversionPattern=%p %c{1} %m%n
 constexpr const char* unfinished_release = "unfinished";
 
 Error missing(std::string message) { return {ErrorCode::not_found, std::move(message)}; }
-
-Status link_java(const fs::path& folder) {
-  const char* home = std::getenv("JAVA_HOME");
-  auto found = home != nullptr && *home != '\0' ? Result<std::string>(format("{}/bin/java\n", home))
-                                                : run_in(folder, "command -v java");
-  std::error_code trouble;
-  const auto java =
-      found ? fs::canonical(found->substr(0, found->find('\n')), trouble) : fs::path();
-  if (java.empty())
-    return missing("Kafka needs Java 17 or later, and there is none in JAVA_HOME or PATH");
-  fs::create_symlink(java, folder / java_link);
-  const auto said = run_in(folder, format("./{} -version", java_link));
-  std::string_view version = said ? *said : std::string_view();
-  version.remove_prefix(std::min(version.find('"') + 1, version.size()));
-  if (parse_number<int>(version.substr(0, version.find_first_not_of("0123456789"))).value_or(0) <
-      17)
-    return missing(
-        format("Kafka needs Java 17 or later, and {} is older; set JAVA_HOME", java.string()));
-  return {};
-}
 
 /// "4.3.1" for "kafka-server-4.3.1.jar"; empty without such a jar.
 std::string version_in(const fs::path& jars, std::string_view artifact) {
@@ -153,6 +133,11 @@ Status compile_warm_start(const fs::path& folder) {
 Status prepare_quick_starts(const fs::path& folder, bool is_kafka_3,
                             const RealCode::Installation& request, const Catalog& catalog) {
   auto warm = compile_warm_start(folder);
+  if (const auto driver = install_java_driver(folder); !driver)
+    request.progress(
+        "The workloads' clients will stay models. The real Java client needs a JDK, "
+        "and failed with: " +
+        driver.error().message);
   auto options = format("{} -cp {}\n", java_options, class_path_in(folder));
   if (is_kafka_3) {
     std::ofstream(folder / kafka_3_file) << log4j_1_settings;
@@ -248,6 +233,20 @@ Result<std::string> install_as(const fs::path& target,
                 kafka.empty() || connectors.empty() ? "" : ", ", connectors, target.string());
 }
 
+Result<std::string> add_library(const RealCode::Installation& request) {
+  const auto target = library_folder(request.library);
+  if (!target) return missing("--library: " + target.error().message);
+  const auto folder = release_folder("library", unfinished_release);
+  fs::remove_all(folder);
+  fs::create_directory(folder);
+  request.progress("Fetching " + request.library);
+  auto title = install_library(folder, request.library);
+  fs::remove_all(title ? *target : folder);
+  if (!title) return title;
+  fs::rename(folder, *target);
+  return format("Installed {} in {}", *title, target->string());
+}
+
 std::string version_problem(const RealCode::Installation& request) {
   const auto is_release = [](const std::string& version, std::pair<int, int> least) {
     return version.empty() || (Releases::is_name(version) && is_at_least(version, least) &&
@@ -278,6 +277,12 @@ Result<std::string> install(const RealCode::Installation& request, const Catalog
     if (::flock(lock.get(), LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
       request.progress("Waiting for another `logquake setup`");
       ::flock(lock.get(), LOCK_EX);
+    }
+    if (!request.library.empty()) {
+      auto added = add_library(request);
+      if (!added || (request.connectors_version + request.version + request.home).empty())
+        return added;
+      request.progress(*added);
     }
     if (const auto& version = request.connectors_version; !version.empty()) {
       auto installed =

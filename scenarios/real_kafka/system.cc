@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <set>
 
 #include "harness/scenario/real_servers.h"
 #include "scenarios/kafka/excuses.h"
@@ -10,6 +11,8 @@
 #include "scenarios/program_traffic/system.h"
 #include "scenarios/queue/system.h"
 #include "scenarios/real_database/databases_world.h"
+#include "scenarios/real_kafka/clients/installed_library.h"
+#include "scenarios/real_kafka/clients/real_clients.h"
 #include "scenarios/real_kafka/harm_origins.h"
 #include "scenarios/real_kafka/install.h"
 #include "scenarios/real_kafka/ledger/outside_ledger.h"
@@ -21,6 +24,7 @@
 #include "scenarios/real_kafka/world/real_world.h"
 #include "scenarios/real_kafka/world/recovery_watch.h"
 #include "scenarios/user_programs/system.h"
+#include "sim/base/text.h"
 
 namespace logquake::scenario {
 namespace {
@@ -62,7 +66,8 @@ class RealServersPart : public Part, public ServerRuntime {
   }
 
   bool is_active() const override {
-    return real_.has_real_brokers || real_.has_real_workers || real_.is_observed;
+    return real_.has_real_brokers || real_.has_real_workers || real_.has_real_clients ||
+           real_.is_observed;
   }
 
   bool admit_checker(const std::string& name) override {
@@ -79,7 +84,11 @@ class RealServersPart : public Part, public ServerRuntime {
   }
 
   std::unique_ptr<ServersWorld> build_servers(sim::Simulation& simulation) const override {
-    return real::real_world(simulation, real_, setup_, programs_in(setup_), skipped_checkers_);
+    auto client_failure = real_.has_real_clients
+                              ? real::provide_real_clients(simulation, setup_, real_.releases)
+                              : nullptr;
+    return real::real_world(simulation, real_, setup_, programs_in(setup_), skipped_checkers_,
+                            std::move(client_failure));
   }
 
  private:
@@ -87,6 +96,12 @@ class RealServersPart : public Part, public ServerRuntime {
   const SharedSetup& setup_;
   std::set<std::string> skipped_checkers_;
 };
+
+real::InstalledLibrary library_of(const Value& document, const Value& workload) {
+  const auto* library = workload.find("library");
+  return real::InstalledLibrary::find(library == nullptr ? "" : library->text(),
+                                      real::InstalledCode::find(real::Releases::of(document)));
+}
 
 class RealKafka : public RealCode {
  public:
@@ -105,9 +120,19 @@ class RealKafka : public RealCode {
           installed.kafka, version->text());
     return installed.problem();
   }
+  std::string client_problem(const Value& document, const Value& workload) const override {
+    return library_of(document, workload).problem;
+  }
   std::map<std::string, std::string> environment(const Value& document) const override {
     auto all = real::InstalledCode::find(real::Releases::of(document)).environment();
     if (!runs_real_code(document, "connect")) all.erase("connectors");
+    if (!has_real_servers(document)) {
+      for (const auto* name : {"kafka", "java", "start"}) all.erase(name);
+    }
+    std::set<std::string> clients;
+    for (const auto* table : real_client_tables(document))
+      clients.insert(library_of(document, *table).title);
+    if (!clients.empty()) all["clients"] = joined({clients.begin(), clients.end()});
     return all;
   }
   RealTranslation translate(const Scenario& scenario, std::uint64_t seed) const override {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "harness/scenario/real_servers.h"
@@ -17,8 +18,10 @@
 #include "scenarios/connect/plan/placed_connector.h"
 #include "scenarios/connect/plan/planned_connectors.h"
 #include "scenarios/connect/workloads/command_workload.h"
+#include "scenarios/kafka/workloads/workload_clients.h"
 #include "scenarios/platform/platform_setup.h"
 #include "scenarios/real_database/translation.h"
+#include "scenarios/real_kafka/clients/installed_library.h"
 #include "scenarios/real_kafka/fault_translation.h"
 #include "sim/base/contains.h"
 #include "sim/base/properties_text.h"
@@ -193,10 +196,55 @@ void translate_connect(const KafkaPlan& plan, const PlannedConnectors& connector
   }
 }
 
-void list_modelled(const KafkaPlan& plan, RealTranslation& result) {
-  if (!plan.produce.empty() || !plan.consume.empty())
-    result.modelled.emplace_back("the workloads' Kafka clients");
+/// A real client would need credentials for these brokers, and the modelled ones are trusted.
+bool has_security(const KafkaPlan& plan) {
+  return std::ranges::any_of(plan.broker_settings, [](const auto& each) {
+    return each.first.starts_with("authorizer.") || each.first.find("sasl.") != std::string::npos;
+  });
+}
 
+void add_once(std::vector<std::string>& texts, std::string text) {
+  if (!contains(texts, text)) texts.push_back(std::move(text));
+}
+
+/// Returns the nodes whose clients are real.
+std::set<std::string> translate_clients(const KafkaPlan& plan, const InstalledCode& kafka,
+                                        RealTranslation& result) {
+  const auto makes_real = [&](const std::string& table, const std::string& library,
+                              std::string why) {
+    const auto installed = InstalledLibrary::find(library, kafka);
+    if (why.empty()) why = has_security(plan) ? "the brokers need credentials" : installed.problem;
+    if (!why.empty()) {
+      add_once(result.modelled, format("a workload's client ({})", why));
+      return false;
+    }
+    auto& tables = *result.document.find("workload");
+    const auto index = parse_number<std::size_t>(table.substr(table.rfind('.') + 1));
+    (index ? tables.elements().at(*index) : tables).set("runtime", Value::of_text("real"));
+    add_once(result.real, installed.title);
+    if (installed.is_kafka_clients && !library.empty())
+      add_once(result.changes, format("{} with the defaults of {}", installed.title, library));
+    return true;
+  };
+  std::set<std::string> nodes;
+  int producers = 0;
+  for (const auto& workload : plan.produce) {
+    ++producers;
+    if (makes_real(workload.table, workload.library, ""))
+      nodes.insert(format("producer-{}", producers));
+  }
+  int consumers = 0;
+  for (const auto& group : plan.consume) {
+    const bool is_real =
+        makes_real(group.table, group.workload.library, why_never_real(group.workload));
+    for (int member = 1; is_real && member <= group.members; ++member)
+      nodes.insert(format("consumer-{}", consumers + member));
+    consumers += group.members;
+  }
+  return nodes;
+}
+
+void list_modelled(RealTranslation& result) {
   for (const auto& [key, title] : {std::pair("streams", "Kafka Streams"),
                                    {"service", "the services"},
                                    {"queue", "RabbitMQ"}}) {
@@ -254,8 +302,9 @@ RealTranslation translate(const Scenario& scenario, std::uint64_t seed,
   if (plan.cluster.connect_workers > 0)
     translate_connect(plan, setup->connectors(), installed, result);
   real_database::translate_databases(setup->connectors(), struck.nodes(), result);
-  list_modelled(plan, result);
-  translate_faults(scenario.plan, struck, !plan.cluster.release.features.kraft, result);
+  const auto clients = translate_clients(plan, installed, result);
+  list_modelled(result);
+  translate_faults(scenario.plan, struck, !plan.cluster.release.features.kraft, clients, result);
   return result;
 }
 

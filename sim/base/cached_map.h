@@ -22,7 +22,7 @@ template <class Key>
   if constexpr (std::is_convertible_v<Key, std::string_view>) {
     const std::string_view name = key;
     return name.empty() ? 0 : name.size() * 5 + static_cast<unsigned char>(name.back());
-  } else if constexpr (std::is_integral_v<Key>) {
+  } else if constexpr (std::is_integral_v<Key> || std::is_enum_v<Key>) {
     return static_cast<std::size_t>(key);
   } else if constexpr (requires { key.value(); }) {
     return static_cast<std::size_t>(key.value());

@@ -38,6 +38,11 @@ bool Connection::is_open() const {
   return socket_ != nullptr && socket_->is_live && !socket_->was_reset;
 }
 
+bool Connection::has_peer_closed() const {
+  return is_open() && !socket_->in->inbox.empty() &&
+         socket_->in->inbox.first->kind == detail::Message::Kind::fin;
+}
+
 const Address& Connection::peer() const {
   LOGQUAKE_CHECK(socket_ != nullptr, "peer() of a connection that was closed");
   return socket_->peer_address;

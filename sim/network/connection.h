@@ -55,6 +55,8 @@ class Connection {
   void close();
 
   bool is_open() const;
+  /// Whether the peer has closed its end, and everything that it sent has been received.
+  bool has_peer_closed() const;
   const Address& peer()
       const;  // the address connected to, or the peer's node and an ephemeral port
 

@@ -7,13 +7,14 @@
 namespace logquake::kafka::kraft {
 
 ActiveController::ActiveController(const BrokerConfig& config, Mistakes mistakes,
-                                   MetadataState committed, Instant now)
+                                   MetadataState committed, Instant now, sim::Random random)
     : config_(config),
       mistakes_(mistakes),
       state_(std::move(committed)),
       now_(now),
       last_balancing_(now),
-      last_unclean_round_(now) {
+      last_unclean_round_(now),
+      random_(random) {
   for (const auto& [id, broker] : state_.brokers) {
     if (!broker.is_fenced && !mistakes.starts_without_sessions) sessions_[id] = {now};
   }
@@ -120,8 +121,13 @@ bool ActiveController::may_shut_down(BrokerRecord broker, Session& session) {
 }
 
 void ActiveController::tick() {
+  std::vector<BrokerId> expired;
   for (const auto& [id, session] : sessions_) {
-    if (has_session(id) || state_.broker(id)->is_fenced) continue;
+    if (!has_session(id) && !state_.broker(id)->is_fenced) expired.push_back(id);
+  }
+  // Kafka takes them in the order of a hash map, and the last one stays in the ISR.
+  random_.shuffle(expired);
+  for (const auto id : expired) {
     BrokerRecord broker = *state_.broker(id);
     broker.is_fenced = true;
     change_broker(broker);

@@ -9,6 +9,7 @@
 #include "models/broker/config.h"
 #include "models/broker/kraft/controller_messages.h"
 #include "models/broker/kraft/partition_change.h"
+#include "sim/random.h"
 
 namespace logquake::kafka::kraft {
 
@@ -24,7 +25,7 @@ class ActiveController {
   };
 
   ActiveController(const BrokerConfig& config, Mistakes mistakes, MetadataState committed,
-                   Instant now);
+                   Instant now, sim::Random random);
 
   /// Before each request: the time, and the offset that its records will get.
   void begin(Instant now, std::int64_t offset) {
@@ -77,6 +78,7 @@ class ActiveController {
   Instant last_balancing_;
   Instant last_unclean_round_;
   std::int64_t offset_ = 0;
+  sim::Random random_;
 };
 
 }  // namespace logquake::kafka::kraft

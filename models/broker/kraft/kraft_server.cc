@@ -153,7 +153,8 @@ void KraftServer::follow_role() {
         .moves_shutdown_offset = node_.has(shutdown_offset_moves),
         .ends_moves_early = node_.has(reassignment_ends_early),
         .ignores_unclean_shutdowns = node_.has(unclean_shutdown_ignored)};
-    active_ = std::make_unique<ActiveController>(config_, mistakes, state_, node_.now());
+    active_ = std::make_unique<ActiveController>(config_, mistakes, state_, node_.now(),
+                                                 sim::Random(node_.random().next()));
     active_epoch_ = ControllerEpoch(quorum.election().epoch);
     node_.record(ControllerElected{config_.broker_id, active_epoch_});
     show_step(node_, MetadataAdopted{{}, quorum.log().end(), state_, true});

@@ -23,7 +23,6 @@ class ConfigStore {
   /// How far the topic is read.
   std::int64_t offset() const { return log_.offset(); }
   const ConfigFold& snapshot() const { return fold_; }
-  bool has_unread_writes() const { return log_.has_unread_writes(); }
 
   // Each write blocks until it is acknowledged and read back, 30 s in all (C-CFG-9, C-INV-35).
   /// The target state goes first, so that no reader sees the connector without it.

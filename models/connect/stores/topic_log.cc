@@ -38,6 +38,7 @@ Status TopicLog::start() {
 
 Status TopicLog::read_to_end(Duration timeout) {
   if (local_) return {};
+  if (producer_) producer_->flush();  // C-OFF-3
   const Instant deadline = deadline_after(node_.now(), timeout);
   reading_.lock();
   const Status status = read_new(deadline);
@@ -196,17 +197,7 @@ Status TopicLog::write(std::string_view key, const std::optional<std::string>& v
   }
   if (!fate->outcome->ok())
     return failure_of(format("write {} to {}", key, settings_.topic), fate->outcome->error());
-  const kafka::RecordMetadata& stored = fate->outcome->value();
-  auto& end = written_[stored.partition];
-  end = std::max(end, stored.offset + 1);
   return {};
-}
-
-bool TopicLog::has_unread_writes() const {
-  return std::any_of(written_.begin(), written_.end(), [this](const auto& written) {
-    const auto read = positions_.find(written.first);
-    return read == positions_.end() || read->second < written.second;
-  });
 }
 
 }  // namespace logquake::connect

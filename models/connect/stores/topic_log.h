@@ -51,9 +51,6 @@ class TopicLog {
            kafka::SendCallback callback = {});
   /// Appends and waits for the acknowledgement. Errors: timed_out (it may still arrive), connect.
   Status write(std::string_view key, const std::optional<std::string>& value, Duration timeout);
-  /// Whether a record that write() saw acknowledged is yet to be read. Brokers acknowledge before
-  /// all may read it only if they break their promise (K-INV-1), or if the producer has acks=1.
-  bool has_unread_writes() const;
 
  private:
   /// One that is at the positions.
@@ -71,7 +68,6 @@ class TopicLog {
   std::optional<kafka::Producer> producer_;
   std::optional<LocalLog> local_;
   std::map<kafka::TopicPartition, kafka::Offset> positions_;  // read up to here
-  std::map<kafka::TopicPartition, kafka::Offset> written_;    // acknowledged by write() up to here
   sim::Mutex reading_;
   bool is_followed_ = false;
 };

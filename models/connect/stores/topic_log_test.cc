@@ -53,7 +53,7 @@ struct Fixture {
   std::int64_t end = 0;
 };
 
-TEST(TopicLog, KnowsThatAnAcknowledgedRecordIsYetToBeRead) {
+TEST(TopicLog, ReadsAnAcknowledgedRecordOnlyBelowTheHighWatermark) {
   Fixture f;
   kafka::run_client(f.simulation, [&](sim::Node& node) {
     const kafka::Config consumer{{"bootstrap.servers", "broker-1:9092"}};
@@ -64,17 +64,14 @@ TEST(TopicLog, KnowsThatAnAcknowledgedRecordIsYetToBeRead) {
       read.emplace_back(text_of(*record.record.key));
     });
     ASSERT_TRUE(log.start().ok());
-    EXPECT_FALSE(log.has_unread_writes());
 
     ASSERT_TRUE(log.write("connector-a", "{}", 10s).ok());
     ASSERT_TRUE(log.read_to_end(10s).ok());
     EXPECT_TRUE(read.empty());
-    EXPECT_TRUE(log.has_unread_writes()) << "it was acknowledged before anybody may read it";
 
     f.end = 1;
     ASSERT_TRUE(log.read_to_end(10s).ok());
     EXPECT_EQ(read, std::vector<std::string>{"connector-a"});
-    EXPECT_FALSE(log.has_unread_writes());
   });
 }
 

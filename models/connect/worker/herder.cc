@@ -16,15 +16,14 @@
 namespace logquake::connect {
 namespace {
 
-constexpr int lone_generation = 1;
+constexpr int standalone_generation = 1;
 
 // C-HRD-5: exponential back-off of a connector whose task configurations could not be had or
 // written.
 constexpr Duration first_reconfigure_backoff = 250ms;
 constexpr Duration longest_reconfigure_backoff = 60s;
 
-constexpr Duration unread_interval = 500ms;  // chosen: how late what was unread is read
-constexpr Duration read_budget = 60s;        // of one reading of an internal topic
+constexpr Duration read_budget = 60s;  // of one reading of an internal topic
 constexpr int load_attempts =
     5;  // chosen: then the process ends and its supervisor starts it again
 
@@ -36,7 +35,7 @@ Herder::Herder(const WorkerEnvironment& environment)
                [this](const ConfigChange& change) { on_config_change(change); }),
       offsets_(environment.node, log_settings(environment, environment.config.offset_topic)),
       statuses_(environment.node, log_settings(environment, environment.config.status_topic)),
-      status_writer_(statuses_, environment.worker_id, lone_generation),
+      status_writer_(statuses_, environment.worker_id, standalone_generation),
       connectors_(environment, configs_.snapshot(), status_writer_,
                   [this](const std::string& name) {
                     later(Duration::zero(), [this, name] { reconfigure(name); });
@@ -60,11 +59,7 @@ Status Herder::load() {
   if (auto loaded = load(configs_); !loaded.ok()) return loaded;
   if (auto loaded = load(offsets_); !loaded.ok()) return loaded;
   is_loaded_ = true;
-  if (!environment_.is_one_of_several) {
-    // A transaction whose commit has timed out may still become visible.
-    if (environment_.config.has_transactional_leader) configs_.follow();
-    return {};
-  }
+  if (environment_.standalone_connectors) return {};
   statuses_.follow();
   configs_.follow();
   group_.emplace(environment_, configs_, work_, [this](const Work& work) { revoke(work); });
@@ -106,11 +101,7 @@ void Herder::tick() {
     if (!group_->needs_round()) work_.wait(std::min(until_due(), group_->patience()));
     return;
   }
-  // Nobody else writes the config topic, so that only what was acknowledged too early comes after a
-  // write has been read back.
-  const bool reads_on = configs_.has_unread_writes();
-  work_.wait(reads_on ? std::min(until_due(), unread_interval) : until_due());
-  if (reads_on && !has_work()) (void)configs_.refresh(read_budget);  // or else tried again
+  work_.wait(until_due());
 }
 
 void Herder::follow_group() {
@@ -233,7 +224,7 @@ void Herder::apply_assignment(bool starts) {
   }
   if (plan.empty()) return;
   Assigned fact;
-  fact.generation = group_ ? group_->generation() : lone_generation;
+  fact.generation = group_ ? group_->generation() : standalone_generation;
   for (const auto& [name, instance] : connectors_.instances()) fact.connectors.push_back(name);
   for (const auto& [id, instance] : tasks_.instances()) fact.tasks.push_back(to_string(id));
   environment_.node.record(fact);

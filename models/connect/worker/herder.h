@@ -40,7 +40,7 @@ class Herder {
   /// Stops all that runs, leaves the group and ends the process, within a tick (C-GRP-21).
   void stop_in_order();
 
-  /// Null for a worker that is alone, and so leads and owns everything.
+  /// Null for a standalone worker, which leads and owns everything.
   const WorkerGroup* group() const { return group_ ? &*group_ : nullptr; }
   /// Whether a change of the configuration has been read, and its rebalance is yet to come.
   bool expects_rebalance() const { return expects_rebalance_; }

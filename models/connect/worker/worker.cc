@@ -25,7 +25,6 @@ WorkerEnvironment environment_of(sim::Node& node, const WorkerSettings& settings
           .config = std::move(config),
           .bootstrap = std::move(bootstrap),
           .worker_id = std::move(id),
-          .is_one_of_several = settings.is_one_of_several,
           .standalone_connectors = settings.standalone_connectors,
           .fencing_timeout_ms = settings.fencing_timeout_ms,
           .new_sources = settings.new_sources};

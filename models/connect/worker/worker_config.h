@@ -90,8 +90,6 @@ struct WorkerSettings {
   std::function<logquake::Result<std::vector<sim::Address>>(std::string_view host_and_port)>
       resolve_cluster;
   DriverSettings driver;
-  /// A worker that is known to be alone joins no group (docs/supported.md).
-  bool is_one_of_several = false;
   /// While the worker runs, it keeps here what stops it in order, as SIGTERM does. May be null.
   std::shared_ptr<std::function<void()>> stop_switch{};
   /// The source connectors that store their offsets after each poll, and not only after

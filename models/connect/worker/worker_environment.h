@@ -20,7 +20,6 @@ struct WorkerEnvironment {
   std::vector<sim::Address> bootstrap;  // the brokers
   std::string worker_id;                // "connect-1:8083"
   std::string kafka_cluster_id{};       // empty until the worker has found its brokers
-  bool is_one_of_several = false;
   std::optional<std::vector<std::string>> standalone_connectors{};
   std::int32_t fencing_timeout_ms = 1;
   std::shared_ptr<const std::set<std::string>> new_sources{};

@@ -25,6 +25,12 @@ struct DurabilityProfile {
   }
 };
 
+/// The real library of a workload with runtime = "real".
+struct RealLibrary {
+  std::string name;        // empty: the Java client
+  kafka::Config settings;  // as the user has written them
+};
+
 struct ProduceWorkload {
   kafka::Config config;  // of the producer, bootstrap servers included
   std::string topic;
@@ -50,6 +56,7 @@ struct ProduceWorkload {
   std::string library{};             // empty: the Java client
   std::vector<std::pair<std::string, std::string>> headers{};  // of every record; {n} as above
   std::string avro_schema{};  // if not empty, `values` are JSON and are sent as Avro
+  std::optional<RealLibrary> real{};
 };
 
 struct ConsumeWorkload {
@@ -69,6 +76,9 @@ struct ConsumeWorkload {
   std::string library{};     // empty: the Java client
   /// At this interval the library commits also the record that is being processed.
   std::optional<Duration> commits_received{};
+  /// `commits_after_each_poll` waits until all records of a fetch are processed.
+  bool commits_whole_fetches = false;
+  std::optional<RealLibrary> real{};
 };
 
 struct ConsumerGroupPlan {

@@ -27,7 +27,7 @@ bool has_connect(const KafkaPlan& plan, const PlannedConnectors&) {
   return plan.cluster.connect_workers > 0;
 }
 bool has_workers(const KafkaPlan& plan, const PlannedConnectors&) {
-  return plan.cluster.connect_workers > 1;
+  return plan.cluster.connect_workers > 0 && !plan.cluster.standalone_connectors;
 }
 bool has_captures(const KafkaPlan& plan, const PlannedConnectors& connectors) {
   return !captures_of(plan, connectors).empty();

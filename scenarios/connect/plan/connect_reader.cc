@@ -169,8 +169,9 @@ void read_connect(TableReader& root, KafkaPlan& plan) {
   if (worker) plan.worker = *worker;
   if (worker && worker->has_transactional_leader && !plan.cluster.standalone_connectors)
     require_transaction_log(*table, plan.cluster);
-  if (!worker || plan.cluster.connect_workers == 1) return;
+  if (!worker || plan.cluster.standalone_connectors) return;
   plan.lost_worker_delay = worker->is_eager ? Duration{} : worker->longest_rebalance_delay;
+  if (plan.cluster.connect_workers == 1) return;
   if (!worker->rest_host.empty()) {
     const auto* entry = "rest.advertised.host.name";
     properties.add_notice(

@@ -40,7 +40,7 @@ ConnectWorld::ConnectWorld(sim::Simulation& simulation, const KafkaPlan& plan,
     listening(simulation, assignments_);
     listening(simulation, source_restarts_);
   }
-  if (plan.cluster.connect_workers > 1) {
+  if (plan.cluster.connect_workers > 0 && !plan.cluster.standalone_connectors) {
     const auto named = connect::setting_in(plan.worker_settings, "config.storage.topic");
     stale_workers_ = listening(
         simulation, std::make_shared<MisledWorkers>(named.empty() ? "connect-configs" : named,
@@ -135,7 +135,7 @@ void ConnectWorld::explain_table_stall(Outage& stall) const {
 
 std::vector<Pending> ConnectWorld::pending() const {
   std::vector<Pending> pending;
-  if (plan_.cluster.connect_workers > 1 && workers_left_ > 0) {
+  if (!plan_.cluster.standalone_connectors && workers_left_ > 0) {
     for (auto& line : assignments_->unsettled(static_cast<std::size_t>(workers_left_)))
       pending.push_back({std::move(line), "C-INV-31"});
   }

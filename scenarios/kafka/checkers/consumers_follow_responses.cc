@@ -219,7 +219,7 @@ class ConsumersFollowResponses : public StepChecker {
   void follow(Consumer& consumer, const client::PositionSet& fact, const Preconditions& step) {
     ++positions_;
     auto& partition = consumer.partitions[fact.partition];
-    const bool is_reset = fact.why == "earliest" || fact.why == "latest";
+    const bool is_reset = fact.is_reset();
     // A manual assignment does not say which partitions are new, and may have no group.
     const bool has_start = consumer.is_manual ? partition.position.has_value()
                                               : consumer.owned.contains(fact.partition);

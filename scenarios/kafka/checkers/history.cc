@@ -161,8 +161,7 @@ class ClientHistory : public SelectiveChecker {
     if (event.node_name == final_reader)
       order.found.erase(order.found.lower_bound(fact.offset), order.found.end());
     // Others than the load's own may go to either end by themselves.
-    const bool is_reset = !is_new && (fact.why == "earliest" || fact.why == "latest") &&
-                          event.node_name.starts_with("consumer-");
+    const bool is_reset = !is_new && fact.is_reset() && event.node_name.starts_with("consumer-");
     if (told_to_reset_.erase({fact.client, partition}) > 0) return;
     if (!is_reset || before < order.start || may_have_changed(partition, before - 1)) return;
     findings.violation("K-INV-69",

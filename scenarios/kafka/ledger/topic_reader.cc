@@ -60,7 +60,7 @@ void TopicReader::set_position(const PartitionRecords& records,
   auto& progress = progress_of(records);
   // A new member without a committed offset skips all that is unprocessed, wherever its
   // predecessor was.
-  const auto from = fact.why == "latest" ? 0 : progress.position;
+  const auto from = fact.is_late_start() ? 0 : progress.position;
   Jump jump{from,
             fact.offset.value(),
             fact.why,

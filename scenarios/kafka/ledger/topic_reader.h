@@ -164,7 +164,7 @@ class TopicReader : public ReaderView {
     std::optional<AbandonedOffset> abandoned{};  // by a reset that nothing else explains
     std::optional<std::int64_t> moved_from{};    // the commit that an administrator replaced
 
-    bool is_reset() const { return why == "latest" || why == "earliest"; }
+    bool is_reset() const { return why == "latest" || why == "earliest" || why == "by_duration"; }
   };
   struct Progress {
     std::deque<Mark> marks;

@@ -151,6 +151,12 @@ Outcome TopicReader::why_passed_over(const RecordFates& fates, RecordNumber numb
               Phrase("the group had no committed offset and started at the end of the log"),
               jump.fact};
     }
+    if (jump.why == "by_duration" && fates[number] != Fate::expired) {
+      return {Column::lost, excuses::begins_by_duration,
+              Phrase("the group had no committed offset and started after them, because they were "
+                     "too old"),
+              jump.fact};
+    }
   }
   if (seen(records, number).is_fetched && !options_.commits_early.empty()) {
     return {Column::lost, options_.commits_early,
@@ -244,8 +250,9 @@ Outcome TopicReader::why_repeated(const PartitionRecords& records, std::int64_t 
   if (offset < jump.moved_from.value_or(0))
     return {Column::duplicated, causes::moved_offsets,
             Phrase("an administrator moved the group back"), jump.fact};
-  const bool is_from_commit =
-      jump.why == "committed" || (jump.why == "earliest" && !progress.has_committed);
+  const bool is_before_first_commit =
+      (jump.why == "earliest" || jump.why == "by_duration") && !progress.has_committed;
+  const bool is_from_commit = jump.why == "committed" || is_before_first_commit;
   if (is_from_commit && offset < progress.timed_out_below) {
     return {
         Column::duplicated, excuses::slow_poll,
@@ -260,7 +267,7 @@ Outcome TopicReader::why_repeated(const PartitionRecords& records, std::int64_t 
             "after a restart or a rebalance the group read again from its last committed offset"),
         jump.fact};
   }
-  if (jump.why == "earliest" && !progress.has_committed) {
+  if (is_before_first_commit) {
     return {Column::duplicated, causes::at_least_once_commits,
             Phrase("after a restart or a rebalance the group read them again, because it had not "
                    "committed yet"),
@@ -274,7 +281,9 @@ Outcome TopicReader::why_repeated(const PartitionRecords& records, std::int64_t 
             Phrase("the group's committed offset expired, so it read them again"), jump.fact};
   }
   return {Column::duplicated,
-          jump.why == "latest" ? excuses::begins_at_latest : causes::begins_at_earliest,
+          jump.why == "latest"        ? excuses::begins_at_latest
+          : jump.why == "by_duration" ? excuses::begins_by_duration
+                                      : causes::begins_at_earliest,
           Phrase("the group had no valid committed offset, and read them again"), jump.fact};
 }
 

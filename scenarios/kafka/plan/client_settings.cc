@@ -1,11 +1,48 @@
 #include "scenarios/kafka/plan/client_settings.h"
 
+#include <algorithm>
+
 #include "scenarios/common/settings_text.h"
 #include "scenarios/kafka/plan/bootstrap_servers.h"
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 
 namespace logquake::scenario {
+namespace {
+
+/// The libraries that conformance/libraries runs, and where their models differ from them.
+constexpr std::pair<std::string_view, std::string_view> compared_libraries[] = {
+    {"java", ""},
+    {"spring", ""},
+    {"librdkafka", "the duplicates of retries, and timeouts in transactions"},
+    {"confluent-kafka", "the duplicates of retries, and timeouts in transactions"},
+    {"kafka-python", "losses with acks=0, and clients that never recover from an error"},
+    {"aiokafka", "losses with acks=0"},
+    {"sarama", "the length of stalls, and transactions"},
+    {"kafka-go", "losses with acks=0, and duplicates after a rebalance"},
+    {"franz-go", "losses with acks=0, the length of stalls, and duplicates after a rebalance"},
+    {"kafkajs", "stalls, failed sends and duplicates after a broker's failure"},
+    {"nestjs", "stalls, failed sends and duplicates after a broker's failure"}};
+
+/// Gives librdkafka's timeouts the names of the model. Its request.timeout.ms is enforced only by
+/// the broker, and the client waits for socket.timeout.ms (CONFIGURATION.md).
+void translate_settings(const ClientProfile& profile, PropertiesText& text) {
+  const auto library = profile.producer_defaults.find("internal.library");
+  if (library == profile.producer_defaults.end() || library->second != "librdkafka") return;
+  for (auto& entry : text.entries) {
+    // A value that is no number keeps the name request.timeout.ms, under which it is refused.
+    if (entry.key == "request.timeout.ms" && whole_number_value(entry.value) > 0) {
+      entry.key = "internal.replication.timeout.ms";
+    } else if (entry.key == "socket.timeout.ms") {
+      entry.key = "request.timeout.ms";
+    } else if (entry.key == "delivery.timeout.ms" && whole_number_value(entry.value) == 0) {
+      entry.value = "2147483647";  // no limit
+    }
+  }
+}
+
+}  // namespace
 
 kafka::Config read_client_settings(TableReader& parameters, const ClusterSettings& cluster,
                                    const ClientCheck& check, const kafka::Config& given,
@@ -40,12 +77,29 @@ ClientProfile read_profile(TableReader& parameters, const ClusterSettings& clust
   if (library->is_java) {
     own.producer_defaults.merge(profile.producer_defaults);
     own.consumer_defaults.merge(profile.consumer_defaults);
-  } else {
+  }
+  if (const auto* runtime = parameters.table_value().find("runtime");
+      runtime != nullptr && runtime->text() == "real")
+    return own;
+  const auto* compared = std::ranges::find_if(
+      compared_libraries, [&library](const auto& each) { return each.first == library->name; });
+  if (compared == std::end(compared_libraries)) {
+    parameters.problems().leave_out(format(
+        "the code of {}: a model stands in for it, and was never compared with it", library->name));
+  } else if (!compared->second.empty()) {
     parameters.problems().leave_out(
-        format("the code of {}: the Java client stands in for it, with that library's defaults",
-               library->name));
+        format("the code of {}: a model stands in for it, and can differ in {}", library->name,
+               compared->second));
   }
   return own;
+}
+
+std::optional<RealLibrary> read_real_library(TableReader& parameters,
+                                             const ClientProfile& profile) {
+  if (parameters.choice("runtime", {"model", "real"}, "model") != "real") return std::nullopt;
+  auto written = read_properties(settings_text(parameters, "properties").text).values();
+  if (!profile.chosen.has_setting("max.poll.records")) written.erase("max.poll.records");
+  return RealLibrary{parameters.text("library"), {written.begin(), written.end()}};
 }
 
 kafka::Config read_producer(TableReader& parameters, const ClusterSettings& cluster,
@@ -65,19 +119,43 @@ kafka::Config read_producer(TableReader& parameters, const ClusterSettings& clus
     defaults.erase("enable.idempotence");
     defaults.erase("max.in.flight.requests.per.connection");
   }
-  // Only the Java client needs a delivery timeout above the request timeout.
-  if (const auto limit = whole_number_value(written["delivery.timeout.ms"]);
-      limit && *limit < 60'000 && !own.chosen.is_java)
-    defaults["request.timeout.ms"] = std::to_string(*limit / 2);
-  return read_client_settings(parameters, cluster, kafka::check_producer_settings,
-                              with_defaults(std::move(given), defaults), key, &parsed);
+  const auto check = [&own](PropertiesText text, const kafka::Config& usual) {
+    translate_settings(own, text);
+    return kafka::check_producer_settings(text, usual);
+  };
+  // aiokafka, and kafka-python before 2.2, give a waiting batch up after the request timeout.
+  const bool never_retries = written["retries"].empty() || written["retries"] == "0";
+  if (own.chosen.name == "kafka-python" && !own.chosen.has_idempotence && never_retries)
+    defaults["delivery.timeout.ms"] = "30000";
+  if ((own.chosen.name == "aiokafka" || own.chosen.name == "kafka-python") &&
+      defaults.contains("delivery.timeout.ms") && !written["request.timeout.ms"].empty())
+    defaults["delivery.timeout.ms"] = written["request.timeout.ms"];
+  return read_client_settings(parameters, cluster, check, with_defaults(std::move(given), defaults),
+                              key, &parsed);
 }
 
 kafka::Config read_consumer(TableReader& parameters, const ClusterSettings& cluster,
                             kafka::Config given, const ClientProfile* profile,
                             const PropertiesText* known) {
-  const auto own = profile != nullptr ? *profile : java_client(cluster.release);
-  const auto check = [&own](PropertiesText text, const kafka::Config& defaults) {
+  auto own = profile != nullptr ? *profile : java_client(cluster.release);
+  const auto parsed =
+      known != nullptr ? *known : read_properties(settings_text(parameters, "properties").text);
+  if (const auto* protocol = parsed.find("group.protocol");
+      protocol != nullptr && lower_case(trimmed_value(protocol->value)) == "consumer") {
+    // The broker decides these (K-CON-15).
+    own.consumer_defaults.erase("partition.assignment.strategy");
+    own.consumer_defaults.erase("session.timeout.ms");
+  }
+  const bool lacks_poll_limit =
+      parsed.find("max.poll.records") != nullptr && !own.chosen.has_setting("max.poll.records");
+  if (lacks_poll_limit)
+    parameters.problems().notice(
+        parameters.place_of("properties"),
+        format("{} has no max.poll.records, so that setting has no effect", own.library));
+  const auto check = [&](PropertiesText text, const kafka::Config& defaults) {
+    translate_settings(own, text);
+    if (lacks_poll_limit)
+      std::erase_if(text.entries, [](const auto& each) { return each.key == "max.poll.records"; });
     // The workload reads it.
     std::erase_if(text.entries, [&own](const auto& each) {
       return !own.chosen.is_java && each.key == "enable.auto.offset.store";
@@ -86,7 +164,7 @@ kafka::Config read_consumer(TableReader& parameters, const ClusterSettings& clus
   };
   return read_client_settings(parameters, cluster, check,
                               with_defaults(std::move(given), own.consumer_defaults), "properties",
-                              known);
+                              &parsed);
 }
 
 }  // namespace logquake::scenario

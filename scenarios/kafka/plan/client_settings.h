@@ -6,6 +6,7 @@
 #include "harness/document/table_reader.h"
 #include "models/client/config.h"
 #include "models/cluster.h"
+#include "scenarios/common/plan/cluster_plan.h"
 #include "scenarios/kafka/plan/client_profile.h"
 #include "sim/base/properties_text.h"
 #include "sim/base/setting_table.h"
@@ -25,6 +26,9 @@ kafka::Config read_client_settings(TableReader& parameters, const ClusterSetting
 
 /// Reads the key `library`.
 ClientProfile read_profile(TableReader& parameters, const ClusterSettings& cluster);
+
+/// Reads the key `runtime`. Returns nothing for a modelled client.
+std::optional<RealLibrary> read_real_library(TableReader& parameters, const ClientProfile& profile);
 
 /// Both add the defaults of the profile below `given`; without one, those of the Java client.
 kafka::Config read_producer(TableReader& parameters, const ClusterSettings& cluster,

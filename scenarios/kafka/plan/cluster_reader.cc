@@ -68,6 +68,11 @@ void read_cluster(TableReader& root, KafkaPlan& plan) {
   plan.has_ephemeral_storage = table->boolean("ephemeral_storage", false);
   plan.sends_bytes = table->boolean("as_bytes", false);
   cluster.broker_properties = settings_text(*table, "properties").text;
+  // A stored scenario's single worker needed no group coordinator.
+  if (const std::string setting = "offsets.topic.replication.factor";
+      plan.has_former_defaults && root.has("connect") && cluster.brokers < 3 &&
+      read_properties(cluster.broker_properties).find(setting) == nullptr)
+    cluster.broker_properties += format("\n{}={}\n", setting, cluster.brokers);
   plan.broker_text = read_properties(cluster.broker_properties);
   const auto& parsed = plan.broker_text;
   read_release(*table, parsed, cluster);

@@ -51,11 +51,14 @@ void rehearse_groups(const KafkaPlan& plan, const kafka::BrokerConfig& config, c
   const bool has_sink =
       std::any_of(plan.operations.connectors.begin(), plan.operations.connectors.end(),
                   [](const auto& body) { return body.find("Sink") != std::string::npos; });
-  if (replicas <= plan.cluster.brokers || (plan.consume.empty() && !has_sink)) return;
+  const bool has_consumers = !plan.consume.empty() || has_sink;
+  const bool has_workers = plan.cluster.connect_workers > 0 && !plan.cluster.standalone_connectors;
+  if (replicas <= plan.cluster.brokers || (!has_consumers && !has_workers)) return;
   fail_setting(
       cluster, Container::broker, plan.broker_text, setting, "brokers",
-      format("cluster: no consumer group will ever start: {} for __consumer_offsets; set {}={} in "
+      format("cluster: no {} will ever start: {} for __consumer_offsets; set {}={} in "
              "the cluster's properties",
+             has_consumers ? "consumer group" : "Connect worker",
              too_many_replicas(replicas, plan.cluster.brokers), setting, plan.cluster.brokers),
       problems);
 }

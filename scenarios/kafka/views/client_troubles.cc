@@ -179,6 +179,9 @@ void ClientTroubles::note_failure(const kafka::client::RecordFailed& failed,
   using kafka::ErrorCode;
   // An abort fails the sends that are still buffered, and the application asked for that.
   if (failed.message.ends_with(kafka::client::aborted_batch)) return;
+  // The next start of a cancelled Connect task sends its records again.
+  if (failed.message == kafka::client::closed_producer && event.node_name.starts_with("connect-"))
+    return;
   const auto& topic = failed.partition.topic;
   const std::string error(name_of(failed.error));
   Cause cause;

@@ -261,7 +261,7 @@ void ClusterView::on_client_fact(const sim::TraceEvent& event) {
     commits_.of(failed->group, failed->partition).given_up.insert(failed->offset);
   } else if (const auto* set = event.as<kafka::client::PositionSet>()) {
     // A failed commit may appear after a failover (K-INV-62), which only its next reader reports.
-    if (set->why == "committed" || set->why == "latest")
+    if (set->why == "committed" || set->is_late_start())
       commits_.of(set->group, set->partition).offset = set->offset;
     auto& transacted = transacted_[{set->group, set->partition}];
     if (set->why != "seek") transacted = std::max(transacted, set->offset);
@@ -274,7 +274,7 @@ void ClusterView::on_client_fact(const sim::TraceEvent& event) {
     // A consumer takes its position along into the next topic of that name, until it is set anew.
     if (doomed_.ever_had(set->partition.topic)) next = set->offset;
     // What auto.offset.reset=latest or a seek leaves out nobody waits for.
-    if (set->why == "latest" || set->why == "seek") next = std::max(next, set->offset);
+    if (set->is_late_start() || set->why == "seek") next = std::max(next, set->offset);
     // Nor for what an operator has moved the group past.
     if (set->why == "committed" &&
         set->offset == commits_.of(set->group, set->partition).set_while_idle)

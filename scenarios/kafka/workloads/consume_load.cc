@@ -7,6 +7,7 @@
 #include "scenarios/common/settings_text.h"
 #include "scenarios/kafka/plan/client_settings.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
+#include "scenarios/kafka/workloads/workload_clients.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 
@@ -46,6 +47,8 @@ std::vector<KeyChoice> consume_keys() {
       text_key("library", "",
                "the client library, whose defaults and behaviour apply, such as `sarama` or "
                "`kafka-python 2.0.2`"),
+      text_key("runtime", "model",
+               "\"real\" runs the library's own code instead of its model; see `logquake setup`"),
       {"variables", "a list of texts", "",
        "files that define the constants and variables in `properties`, or `NAME=value`"},
       file_key(
@@ -67,9 +70,12 @@ void apply_commit_behaviour(TableReader& parameters, const ClientProfile& profil
           "commits, add commits_after_each_poll = true");
     return;
   }
-  if (!parameters.has("commits_after_each_poll"))
+  if (!parameters.has("commits_after_each_poll")) {
+    workload.commits_whole_fetches =
+        consumer->enable_auto_commit && profile.chosen.auto_commit == AutoCommit::each_batch;
     workload.commits_after_each_poll =
-        !consumer->enable_auto_commit || profile.chosen.auto_commit == AutoCommit::each_batch;
+        !consumer->enable_auto_commit || workload.commits_whole_fetches;
+  }
   if (!consumer->enable_auto_commit || profile.chosen.auto_commit != AutoCommit::received ||
       boolean_value(properties.values()["enable.auto.offset.store"]) == false)
     return;
@@ -142,6 +148,8 @@ void read_group(TableReader& parameters, KafkaPlan& plan, DatabaseUsers&) {
   workload.stay = parameters.duration("stay", workload.stay);
   auto profile = read_profile(parameters, plan.cluster);
   profile.consumer_defaults.try_emplace("auto.offset.reset", "earliest");
+  // Without `per_record`, `processing` is the time for all records that have arrived together.
+  if (!workload.per_record) profile.consumer_defaults.erase("max.poll.records");
   workload.library = parameters.text("library");
   workload.config =
       read_consumer(parameters, plan.cluster, {{"group.id", name}}, &profile, &properties);
@@ -160,6 +168,9 @@ void read_group(TableReader& parameters, KafkaPlan& plan, DatabaseUsers&) {
   }
   read_copying(parameters, plan.cluster, profile, workload);
   apply_commit_behaviour(parameters, profile, properties, workload);
+  workload.real = read_real_library(parameters, profile);
+  if (const auto why = why_never_real(workload); workload.real && !why.empty())
+    parameters.fail("runtime", why);
   if (group.members > 1 && workload.config.contains("group.instance.id")) {
     parameters.fail("members",
                     "members with the same group.instance.id fence each other forever: expected "

@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "models/client/consumer.h"
 #include "scenarios/common/client_inbox.h"
 #include "scenarios/kafka/workloads/transaction_loop.h"
 #include "sim/base/format.h"
@@ -22,8 +21,10 @@ using Backlog = sim::Channel<PolledRecords>;
 
 constexpr std::size_t most_waiting = 10'000;  // polls; chosen: more than any scenario lets pile up
 
-void work_on(sim::Node& node, const ConsumeWorkload& workload, const PolledRecords& records) {
-  if (!workload.per_record) node.sleep_for(workload.processing);
+/// Without `per_record`, the records of one fetch take the time together, at the last of them.
+void work_on(sim::Node& node, const ConsumeWorkload& workload, const PolledRecords& records,
+             bool ends_fetch = true) {
+  if (!workload.per_record && ends_fetch) node.sleep_for(workload.processing);
   for (const auto& each : records) {
     if (workload.per_record) node.sleep_for(workload.processing);
     node.record(RecordProcessed{workload.config.at("group.id"), each.partition, each.offset});
@@ -41,7 +42,12 @@ void work_beside_commits(sim::Node& node, const ConsumeWorkload& workload,
     received[each.partition] = {each.offset + 1, each.leader_epoch};
     // The commit waits for a record, because a timer in step with a regular producer might never meet one.
     if (next_commit < node.now() + time) {
-      (void)consumer.commit_sync(received);
+      // kafka-go's ReadMessage() commits at once, and returns an error instead of the record.
+      if (interval == Duration::zero()) {
+        if (!consumer.commit_sync(received)) continue;
+      } else {
+        (void)(records.size() == 1 ? consumer.commit_async() : consumer.commit_async(received));
+      }
       next_commit = node.now() + interval;
     }
     node.sleep_for(time);
@@ -52,40 +58,56 @@ void work_beside_commits(sim::Node& node, const ConsumeWorkload& workload,
 /// Consume-transform-produce: at least once, or exactly once with a transactional.id (K-INV-56).
 class Copier {
  public:
-  Copier(sim::Node& node, const ConsumeWorkload& workload, Progress& progress)
+  Copier(sim::Node& node, const ConsumeWorkload& workload, Progress& progress,
+         WorkloadClients& clients)
       : node_(node),
         workload_(workload),
-        producer_(kafka::Producer::create(node, own_config()).value()),
+        producer_(clients.producer(own_config())),
         transactions_(node, workload.producer, progress) {
     if (transactions_.is_used()) progress.transactional_id = own_config().at("transactional.id");
-    transactions_.init(producer_);
+    transactions_.init(*producer_);
   }
 
-  void copy(kafka::Consumer& consumer, const PolledRecords& records) {
+  void copy(WorkloadConsumer& consumer, const PolledRecords& records) {
     kafka::Offsets next;
     std::map<kafka::TopicPartition, kafka::Offset> first;
-    std::vector<kafka::SendHandle> sends;
-    transactions_.begin(producer_);
+    const auto sends = std::make_shared<Sends>(node_);
+    transactions_.begin(*producer_);
     for (const auto& each : records) {
-      sends.push_back(producer_.send(
-          {.topic = workload_.to, .key = each.record.key, .value = each.record.value}));
+      producer_->send({.topic = workload_.to, .key = each.record.key, .value = each.record.value},
+                      [sends](const auto& outcome) {
+                        ++(outcome ? sends->acknowledged : sends->failed);
+                        sends->changed.notify_all();
+                      });
       first.try_emplace(each.partition, each.offset);
       next[each.partition] = {each.offset + 1, each.leader_epoch};
     }
     work_on(node_, workload_, records);
     if (transactions_.is_used()) {
-      const auto added = producer_.send_offsets_to_transaction(next, consumer.group_metadata());
-      if (transactions_.end(producer_, added.ok())) return;
-    } else if (std::ranges::all_of(sends, [](const auto& send) { return send.wait().ok(); })) {
-      (void)consumer.commit_sync(next);
+      const auto added = producer_->send_offsets(next, consumer);
+      if (transactions_.end(*producer_, added.ok())) return;
+    } else if (sends->await(records.size())) {
+      (void)consumer.commit(next);
       return;
     }
     // An abort does not move the consumer back (N-K04).
-    for (const auto& [partition, offset] : first) (void)consumer.seek(partition, offset);
+    for (const auto& [partition, offset] : first) consumer.seek(partition, offset);
     node_.sleep_for(100ms);
   }
 
  private:
+  struct Sends {
+    explicit Sends(sim::Node& node) : changed(node, "the copies' results") {}
+    /// Blocks until one has failed, or all are acknowledged.
+    bool await(std::size_t count) {
+      changed.wait_until([&] { return failed > 0 || acknowledged == count; });
+      return acknowledged == count;
+    }
+    sim::Signal changed;
+    std::size_t acknowledged = 0;
+    std::size_t failed = 0;
+  };
+
   kafka::Config own_config() const {
     auto config = workload_.producer;
     config.try_emplace("client.id", node_.name() + "-producer");
@@ -95,7 +117,7 @@ class Copier {
 
   sim::Node& node_;
   const ConsumeWorkload& workload_;
-  kafka::Producer producer_;
+  std::shared_ptr<WorkloadProducer> producer_;
   TransactionLoop transactions_;
 };
 
@@ -114,10 +136,10 @@ std::shared_ptr<Backlog> begin_worker(sim::Node& node, const ConsumeWorkload& wo
 }
 
 /// Commits what has been processed, so it waits for a background thread first.
-void commit_for_step(sim::Node& node, kafka::Consumer& consumer, const Progress& progress,
+void commit_for_step(sim::Node& node, WorkloadConsumer& consumer, const Progress& progress,
                      ClientTask& task) {
   while (progress.is_processing) node.sleep_for(10ms);
-  if (const auto committed = consumer.commit_sync(); !committed)
+  if (const auto committed = consumer.commit({}); !committed)
     task.note_error(to_string(committed.error()));
 }
 
@@ -138,40 +160,42 @@ sim::Program consume_client(ConsumeWorkload workload, std::shared_ptr<Progress> 
     const bool has_name = workload.config.contains("client.id");
     auto config = workload.config;
     progress->is_processing = false;  // what its earlier life had begun
+    const auto clients = workload_clients(node, workload.real);
     int lives = 0;
     const auto join = [&] {
       // Members are told apart by their machines, and from those who were there before them.
       ++lives;
       if (!has_name)
         config["client.id"] = lives == 1 ? node.name() : format("{}-{}", node.name(), lives);
-      auto consumer = kafka::Consumer::create(node, config);
-      LOGQUAKE_CHECK(consumer.ok(),
-                     "the consumer's settings were checked when the scenario was read");
-      if (const auto subscribed = consumer->subscribe(workload.topics); !subscribed) {
-        node.exit(format("subscribe: {}", to_string(subscribed.error())));
-      }
-      return consumer;
+      return clients->consumer(config, workload.topics);
     };
     const auto backlog = workload.in_background ? begin_worker(node, workload, progress) : nullptr;
-    const auto copier =
-        workload.to.empty() ? nullptr : std::make_unique<Copier>(node, workload, *progress);
+    const auto copier = workload.to.empty()
+                            ? nullptr
+                            : std::make_unique<Copier>(node, workload, *progress, *clients);
     auto consumer = join();
     auto next_commit = node.now() + workload.commits_received.value_or(0s);
     auto stays = node.random().split("stay");
     auto leaves_at = node.now() + drawn_stay(workload.stay, stays);
     const auto process = [&](PolledRecords& records) {
       const bool takes_time = workload.processing > Duration::zero();
+      auto* model = consumer->model();
+      const bool is_inside_fetch = (workload.commits_whole_fetches || model == nullptr) &&
+                                   records.size() == 1 &&
+                                   consumer->has_more_of_fetch(records.front());
       if (takes_time || copier) progress->is_processing = true;
       if (copier) {
         copier->copy(*consumer, records);
       } else if (takes_time && backlog) {
         (void)backlog->push(std::move(records));
-      } else if (takes_time && workload.commits_received) {
-        work_beside_commits(node, workload, *consumer, records, next_commit);
+      } else if (takes_time && workload.commits_received && model != nullptr) {
+        work_beside_commits(node, workload, *model, records, next_commit);
       } else if (takes_time) {
-        work_on(node, workload, records);
+        work_on(node, workload, records, model != nullptr || !is_inside_fetch);
       }
-      if (workload.commits_after_each_poll) (void)consumer->commit_sync();
+      // A real library commits whole fetches by itself.
+      const bool is_due = !workload.commits_whole_fetches || (model != nullptr && !is_inside_fetch);
+      if (workload.commits_after_each_poll && is_due) (void)consumer->commit({});
       if (!backlog) progress->is_processing = false;
     };
     ClientTurns turns(node, *progress, {});
@@ -191,7 +215,7 @@ sim::Program consume_client(ConsumeWorkload workload, std::shared_ptr<Progress> 
         consumer = join();
         leaves_at = node.now() + drawn_stay(workload.stay, stays);
       }
-      auto records = consumer->poll(500ms);
+      auto records = consumer->poll();
       // What no retry mends ends the application, and its supervisor starts it again.
       if (!records) node.exit(format("poll: {}", to_string(records.error())));
       progress->done_so_far += static_cast<std::int64_t>(records->size());

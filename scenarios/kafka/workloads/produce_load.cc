@@ -44,6 +44,8 @@ std::vector<KeyChoice> produce_keys() {
       text_key("library", "",
                "the client library, whose defaults and behaviour apply, such as `sarama` or "
                "`kafka-python 2.0.2`"),
+      text_key("runtime", "model",
+               "\"real\" runs the library's own code instead of its model; see `logquake setup`"),
       {"variables", "a list of texts", "",
        "files that define the constants and variables in `properties`, or `NAME=value`"},
       file_key("properties", "producer.properties, such as `acks=1`")};
@@ -109,6 +111,7 @@ void read_produce(TableReader& parameters, KafkaPlan& plan, DatabaseUsers&) {
   workload.config = read_producer(parameters, plan.cluster,
                                   {{"client.id", format("producer-{}", plan.produce.size() + 1)}},
                                   "properties", &profile);
+  workload.real = read_real_library(parameters, profile);
 
   workload.per_transaction =
       parameters.integer("per_transaction", workload.per_transaction, 1, most_rounds);

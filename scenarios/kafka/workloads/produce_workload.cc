@@ -5,7 +5,6 @@
 #include <charconv>
 #include <utility>
 
-#include "models/client/producer.h"
 #include "models/connect/registry/schema_registry.h"
 #include "scenarios/common/client_inbox.h"
 #include "scenarios/common/rhythm.h"
@@ -19,8 +18,6 @@
 namespace logquake::scenario {
 
 namespace {
-
-constexpr Duration patience_at_closing = 30s;  // chosen: for a producer that closes
 
 struct RegisteredSchema {
   connect::AvroSchema type;  // null without Avro
@@ -94,17 +91,18 @@ class ProducingClient {
         workload_(workload),
         progress_(std::move(progress)),
         prefix_(format("{}/{}/", node.name(), life)),
-        producer_(create_producer()),
+        clients_(workload_clients(node, workload.real)),
+        producer_(clients_->producer(workload.config)),
         turns_(node, *progress_, {workload.after, workload.every, workload.count}),
         transactions_(node, workload.config, *progress_) {}
 
   void run() {
     turns_.begin();
     schema_ = register_schema(node_, workload_, *progress_);
-    if (!progress_->is_stopped) transactions_.init(producer_);
+    if (!progress_->is_stopped) transactions_.init(*producer_);
     created_ = node_.now();
     // An open transaction would time out while the client waits for the next step.
-    const std::function<void()> commit = [this] { transactions_.end(producer_, true); };
+    const std::function<void()> commit = [this] { transactions_.end(*producer_, true); };
     for (; turns_.next(commit); turns_.end_round()) {
       if (turns_.task()) {
         send_step(turns_.task());
@@ -113,19 +111,12 @@ class ProducingClient {
       }
     }
     commit();
-    producer_.flush();
+    producer_->flush();
     progress_->is_finished = true;
     for (;;) node_.sleep_for(1h);
   }
 
  private:
-  kafka::Producer create_producer() const {
-    auto producer = kafka::Producer::create(node_, workload_.config);
-    LOGQUAKE_CHECK(producer.ok(),
-                   "the producer's settings were checked when the scenario was read");
-    return *std::move(producer);
-  }
-
   static void count(Progress& progress, const kafka::Outcome<kafka::RecordMetadata>& outcome) {
     if (!outcome) progress.trouble = to_string(outcome.error());
     ++(outcome ? progress.done_so_far : progress.failed);
@@ -135,28 +126,28 @@ class ProducingClient {
     const auto earlier = number_++;
     if (earlier % workload_.per_transaction == 0) {
       const auto ended = earlier / workload_.per_transaction;
-      transactions_.end(producer_,
+      transactions_.end(*producer_,
                         workload_.abort_every == 0 || ended % workload_.abort_every != 0);
     }
     if (workload_.burst > 0 && earlier > 0 && earlier % workload_.burst == 0)
       rest(node_, *progress_, workload_.pause);
     if (workload_.life > Duration::zero() && node_.now() - created_ >= workload_.life) {
-      producer_.close(patience_at_closing);
-      producer_ = create_producer();
-      transactions_.init(producer_);
+      producer_->close();
+      producer_ = clients_->producer(workload_.config);
+      transactions_.init(*producer_);
       created_ = node_.now();
     }
-    transactions_.begin(producer_);
+    transactions_.begin(*producer_);
     node_.set_cause({});  // a record comes from none that was sent before
     const auto on_result = [progress = progress_](const auto& outcome) {
       count(*progress, outcome);
     };
     if (workload_.values.empty()) {
-      producer_.send(generated_record(), on_result);
+      producer_->send(generated_record(), on_result);
       return;
     }
     for (auto& record : records_of(workload_, number_, schema_, *progress_))
-      producer_.send(std::move(record), on_result);
+      producer_->send(std::move(record), on_result);
   }
 
   kafka::ProducerRecord generated_record() const {
@@ -189,8 +180,8 @@ class ProducingClient {
   void send_step(const std::shared_ptr<ClientTask>& task) {
     const auto count = task->step.options.find("count");
     auto rounds = count == task->step.options.end() ? 1 : *parse_number<int>(count->second);
-    transactions_.end(producer_, true);
-    transactions_.begin(producer_);
+    transactions_.end(*producer_, true);
+    transactions_.begin(*producer_);
     for (; rounds > 0; --rounds) {
       ++number_;
       node_.set_cause({});
@@ -198,7 +189,7 @@ class ProducingClient {
       if (records.empty()) task->note_error(progress_->trouble);  // it does not fit its schema
       for (auto& record : records) send_for(task, std::move(record));
     }
-    if (transactions_.is_used() && !transactions_.end(producer_, true)) {
+    if (transactions_.is_used() && !transactions_.end(*producer_, true)) {
       task->note_error("the transaction was aborted: " + progress_->trouble);
       task->result.records.clear();
     }
@@ -207,7 +198,7 @@ class ProducingClient {
   void send_for(const std::shared_ptr<ClientTask>& task, kafka::ProducerRecord record) {
     task->add_part();
     const ClientRecord sent{.key = optional_text(record.key), .value = optional_text(record.value)};
-    producer_.send(std::move(record), [task, sent, progress = progress_](const auto& outcome) {
+    producer_->send(std::move(record), [task, sent, progress = progress_](const auto& outcome) {
       count(*progress, outcome);
       if (outcome) {
         task->result.records.push_back(
@@ -223,7 +214,8 @@ class ProducingClient {
   const ProduceWorkload& workload_;
   std::shared_ptr<Progress> progress_;
   std::string prefix_;  // of generated values
-  kafka::Producer producer_;
+  std::unique_ptr<WorkloadClients> clients_;
+  std::shared_ptr<WorkloadProducer> producer_;
   ClientTurns turns_;
   TransactionLoop transactions_;
   RegisteredSchema schema_;

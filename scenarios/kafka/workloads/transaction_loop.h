@@ -3,8 +3,8 @@
 
 #include <utility>
 
-#include "models/client/producer.h"
 #include "scenarios/common/progress.h"
+#include "scenarios/kafka/workloads/workload_clients.h"
 
 namespace logquake::scenario {
 
@@ -15,18 +15,18 @@ class TransactionLoop {
       : node_(node), progress_(progress), is_used_(config.contains("transactional.id")) {}
 
   bool is_used() const { return is_used_; }
-  void init(kafka::Producer& producer) {
+  void init(WorkloadProducer& producer) {
     if (is_used_) require(patiently([&] { return producer.init_transactions(); }));
   }
   /// Unless one is open.
-  void begin(kafka::Producer& producer) {
+  void begin(WorkloadProducer& producer) {
     if (is_used_ && !std::exchange(is_open_, true)) require(producer.begin_transaction());
   }
   /// Aborts where the commit fails. Whether it has committed.
-  bool end(kafka::Producer& producer, bool commits) {
+  bool end(WorkloadProducer& producer, bool commits) {
     if (!std::exchange(is_open_, false)) return false;
-    if (commits && patiently([&] { return producer.commit_transaction(); })) return true;
-    require(patiently([&] { return producer.abort_transaction(); }));
+    if (commits && patiently([&] { return producer.end_transaction(true); })) return true;
+    require(patiently([&] { return producer.end_transaction(false); }));
     return false;
   }
 

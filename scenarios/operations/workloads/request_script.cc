@@ -8,9 +8,9 @@ namespace logquake::scenario::operations {
 
 void RequestScript::to_broker(kafka::BrokerId broker) {
   auto& cluster = admin_.cluster();
-  if (cluster.channel(broker, "script") == nullptr) (void)cluster.refresh();
-  channel_ = cluster.channel(broker, "script");
-  is_running_ = is_running_ && channel_ != nullptr;
+  if (cluster.connection(broker) == nullptr) (void)cluster.refresh();
+  connection_ = cluster.connection(broker);
+  is_running_ = is_running_ && connection_ != nullptr;
 }
 
 void RequestScript::to_any_broker() {
@@ -19,13 +19,13 @@ void RequestScript::to_any_broker() {
 }
 
 void RequestScript::to_coordinator(const std::string& key, kafka::CoordinatorKeyType type) {
-  if (channel_ == nullptr) to_any_broker();
+  if (connection_ == nullptr) to_any_broker();
   const auto found = step(kafka::FindCoordinatorRequest{key, type});
   if (is_running_) to_broker(found.node_id);
 }
 
 kafka::LeaderEpoch RequestScript::to_leader() {
-  if (channel_ == nullptr) to_any_broker();
+  if (connection_ == nullptr) to_any_broker();
   const std::vector<kafka::MetadataRequestTopic> wanted{{caller.plan.topic}};
   for (const auto& topic : step(kafka::MetadataRequest{wanted, false}).topics) {
     for (const auto& partition : topic.partitions) {

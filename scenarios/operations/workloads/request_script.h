@@ -59,10 +59,10 @@ class RequestScript {
   template <class Request>
   typename Request::Response send(const Request& request) {
     for (int attempt = 1; is_running_; ++attempt) {
-      const auto connected = channel_->connect();
-      const auto id = connected ? channel_->send_in(version_of(Request::api_key), request)
+      const auto connected = connection_->connect();
+      const auto id = connected ? connection_->send_in(version_of(Request::api_key), request)
                                 : Result<kafka::CorrelationId>(connected.error());
-      auto response = id ? channel_->await<typename Request::Response>(*id, 4s) : id.error();
+      auto response = id ? connection_->await<typename Request::Response>(*id, 4s) : id.error();
       FirstError first{response ? kafka::ErrorCode::none : kafka::ErrorCode::network_exception};
       if (response) response->io(first);
       if (should_repeat(Request::api_key, first.code, attempt)) continue;
@@ -96,7 +96,7 @@ class RequestScript {
   bool should_repeat(kafka::ApiKey api, kafka::ErrorCode error, int attempt);
 
   kafka::AdminCore& admin_;
-  kafka::Channel* channel_ = nullptr;
+  kafka::BrokerConnection* connection_ = nullptr;
   std::map<kafka::ApiKey, std::int16_t> versions_;
   kafka::ErrorCode last_error_{};
   bool is_running_ = true;

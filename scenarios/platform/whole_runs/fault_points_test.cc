@@ -42,7 +42,7 @@ void expect_survives_death_at(const Sites& sites) {
       expect_survives(format(R"(
         {{ at = "2s", hold = {{ site = "{0}", until = {{ fact = "fault.struck", where.step = 1 }} }} }},
         {{ on.fact = "task.held", {1}.node = "teller" }},
-        {{ at = "5s", invoke = {{ action = "stop-broker", argument = "broker-1" }} }},
+        {{ at = "5s", invoke = {{ action = "stop-broker", argument = "any broker" }} }},
         {{ at = "15s", restart.node = "broker-1" }},
         {{ at = "25s", process_crash.node = "all broker" }},
         {{ at = "26s", restart.node = "all broker" }})",

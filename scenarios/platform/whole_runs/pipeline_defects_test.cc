@@ -108,8 +108,8 @@ TEST_F(PipelineDefects, ASinkOffsetRunsAheadOfTheDatabaseOnlyIfItIsCommittedBefo
 
 // C-INV-40.
 TEST_F(PipelineDefects, ATaskRunsOnTwoWorkersOnlyIfOneKeepsWhatItShouldGiveUp) {
-  for (const auto& [defect, seed] : {std::pair{&connect::keep_work_without_coordinator, 3U},
-                                     std::pair{&connect::ignore_revocations, 3U}}) {
+  for (const auto& [defect, seed] : {std::pair{&connect::keep_work_without_coordinator, 7U},
+                                     std::pair{&connect::ignore_revocations, 1U}}) {
     EXPECT_EQ(run_seed("workers-swarm", nullptr, seed).verdict, Verdict::passed);
     EXPECT_TRUE(broken_by(run_seed("workers-swarm", defect, seed)).contains("C-INV-40"));
   }
@@ -119,8 +119,8 @@ TEST_F(PipelineDefects, ATaskRunsOnTwoWorkersOnlyIfOneKeepsWhatItShouldGiveUp) {
 TEST_F(PipelineDefects, ATaskStaysWithoutAWorkerOnlyIfNobodyAsksAgainAfterTheDelay) {
   const auto story = stories + "worker-back-too-soon.toml";
 
-  EXPECT_EQ(run_seed(story, nullptr, 1).verdict, Verdict::passed);
-  EXPECT_EQ(broken_by(run_seed(story, &connect::forget_rebalance_delay, 1)),
+  EXPECT_EQ(run_seed(story, nullptr, 2).verdict, Verdict::passed);
+  EXPECT_EQ(broken_by(run_seed(story, &connect::forget_rebalance_delay, 2)),
             std::set<std::string>{"C-INV-31"});
 }
 

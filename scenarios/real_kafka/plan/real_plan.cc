@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "harness/scenario/real_servers.h"
 #include "scenarios/connect/plan/workers_debezium.h"
 #include "scenarios/user_programs/plan/program_reader.h"
 #include "sim/base/format.h"
@@ -76,6 +77,7 @@ void refuse_client_api(TableReader& root) {
 RealPlan read_real_plan(TableReader& root, const KafkaPlan& plan) {
   RealPlan real;
   real.releases = Releases::of(root.table_value());
+  real.has_real_clients = has_real_clients(root.table_value());
   if (auto table = root.table("cluster")) {
     const auto runtime = read_runtime(*table, {"model", "real", "observed"});
     real.has_real_brokers = runtime == "real";

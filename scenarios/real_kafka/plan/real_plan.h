@@ -19,6 +19,7 @@ struct PlacedTopic {
 struct RealPlan {
   bool has_real_brokers = false;
   bool has_real_workers = false;
+  bool has_real_clients = false;
   bool is_observed = false;  // modelled brokers, seen only as real ones are
   std::vector<PlacedTopic> placement;
   std::vector<std::string> plugins;  // absolute

@@ -42,13 +42,15 @@ constexpr Duration connector_silence = 90s;
 class RealWorld : public ServersWorld {
  public:
   RealWorld(sim::Simulation& simulation, RealPlan real, const SharedSetup& setup,
-            const std::vector<ProgramPlan>& programs, const std::set<std::string>& skipped_checkers)
+            const std::vector<ProgramPlan>& programs, const std::set<std::string>& skipped_checkers,
+            std::shared_ptr<const Phrase> client_failure)
       : simulation_(simulation),
         real_(std::move(real)),
         plan_(setup.plan),
         connectors_(connectors_in(setup)),
         pipeline_(*setup.pipeline),
         skipped_checkers_(skipped_checkers),
+        client_failure_(std::move(client_failure)),
         seen_(std::make_shared<Observations>(real_.has_real_brokers)),
         ledger_(std::make_shared<OutsideLedger>(simulation, plan_, connectors_, setup.pipeline,
                                                 seen_->cluster, seen_->end)),
@@ -128,7 +130,7 @@ class RealWorld : public ServersWorld {
 
   std::vector<Pending> pending() const override {
     if (!failure().empty())
-      return {{.line = Phrase("the real servers cannot run"), .kind = Pending::program_failure}};
+      return {{.line = Phrase("the real code cannot run"), .kind = Pending::program_failure}};
     if (!healed_at_)
       return {{Phrase("the operator {}", operator_->task),
                {},
@@ -192,8 +194,8 @@ class RealWorld : public ServersWorld {
     auto all = ledger_->flows(has_settled);
     all.push_back(
         {.kind = report::PipelineStage::outside,
-         .from = Phrase("the real servers"),
-         .to = Phrase("their inner state"),
+         .from = Phrase("the real code"),
+         .to = Phrase("its inner state"),
          .unit = "record",
          .not_checked = Phrase("{} need a model: {}",
                                report::counted(std::ssize(skipped_checkers_), "checker"),
@@ -279,6 +281,7 @@ class RealWorld : public ServersWorld {
     for (const auto& servers : servers_) {
       if (!servers->failure().empty()) return servers->failure();
     }
+    if (client_failure_ && !client_failure_->empty()) return *client_failure_;
     if (!operator_->refused.empty()) return operator_->refused;
     if (!seen_->refusal.empty() || has_started_) return seen_->refusal;
     for (const auto& [name, state] : seen_->connectors) {
@@ -418,6 +421,7 @@ class RealWorld : public ServersWorld {
   const PlannedConnectors& connectors_;
   const Pipeline& pipeline_;
   const std::set<std::string>& skipped_checkers_;
+  std::shared_ptr<const Phrase> client_failure_;
   std::shared_ptr<Observations> seen_;
   std::shared_ptr<OutsideLedger> ledger_;
   mutable RecoveryWatch recovery_{simulation_, plan_, *seen_, ledger_->brokers()};
@@ -457,8 +461,10 @@ class RealWorld : public ServersWorld {
 std::unique_ptr<ServersWorld> real_world(sim::Simulation& simulation, const RealPlan& real,
                                          const SharedSetup& setup,
                                          const std::vector<ProgramPlan>& programs,
-                                         const std::set<std::string>& skipped_checkers) {
-  return std::make_unique<RealWorld>(simulation, real, setup, programs, skipped_checkers);
+                                         const std::set<std::string>& skipped_checkers,
+                                         std::shared_ptr<const Phrase> client_failure) {
+  return std::make_unique<RealWorld>(simulation, real, setup, programs, skipped_checkers,
+                                     std::move(client_failure));
 }
 
 }  // namespace logquake::scenario::real

@@ -14,9 +14,11 @@
 namespace logquake::scenario::real {
 
 /// `skipped_checkers` are listed as not checked. All arguments must outlive the world.
+/// `client_failure` is null without real clients.
 std::unique_ptr<ServersWorld> real_world(sim::Simulation& simulation, const RealPlan& real,
                                          const SharedSetup& setup,
                                          const std::vector<ProgramPlan>& programs,
-                                         const std::set<std::string>& skipped_checkers);
+                                         const std::set<std::string>& skipped_checkers,
+                                         std::shared_ptr<const Phrase> client_failure);
 
 }  // namespace logquake::scenario::real

@@ -42,7 +42,8 @@ class EveryServiceHears : public Checker {
       const auto partition = set->partition;
       given_.erase(given_.lower_bound({set->group, partition, set->offset.value()}),
                    given_.upper_bound({set->group, partition, INT64_MAX}));
-      if (set->why == "latest") latest_[{set->group, partition}] = set->offset.value();
+      if (set->is_late_start()) latest_[{set->group, partition}] = set->offset.value();
+      if (set->why == "by_duration") by_duration_.insert(set->group);
     } else if (const auto* committed = event.as<kafka::OffsetCommitted>()) {
       auto& end = committed_[{committed->group, committed->partition}];
       end = std::max(end, committed->offset.value());
@@ -188,6 +189,15 @@ class EveryServiceHears : public Checker {
                          1,
                          {record.first}},
                         {&excuses::shared_group});
+      } else if (offset < latest_[{group, partition}] && by_duration_.contains(group)) {
+        findings.breach(
+            {"S-INV-52",
+             Harm::loss,
+             Phrase("{}: it starts after older records (auto.offset.reset=by_duration)", missed),
+             scopes,
+             1,
+             {record.first}},
+            {&excuses::begins_by_duration});
       } else if (offset < latest_[{group, partition}]) {
         findings.breach(
             {"S-INV-52",
@@ -233,7 +243,8 @@ class EveryServiceHears : public Checker {
   Handled given_;
   std::map<std::pair<std::string, std::string>, sim::EventId> taken_;  // by service and record
   std::map<std::pair<std::string, kafka::TopicPartition>, std::int64_t>
-      latest_;  // where groups have jumped to
+      latest_;                         // where groups have jumped to
+  std::set<std::string> by_duration_;  // the groups with that reset policy
   std::map<std::pair<std::string, kafka::TopicPartition>, std::int64_t>
       committed_;  // by group and partition
   std::map<kafka::TopicPartition, std::int64_t> log_starts_;
