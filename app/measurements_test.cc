@@ -55,10 +55,11 @@ pause = { node = "broker-1", for = "11s" }
   EXPECT_NEAR(rows[1].at("writes").at("latency").at("p50_ns").get<double>(), 35e6, 5e6);
 }
 
+// The source polls every 5 s. Between two polls it has no write that the freeze could delay.
 TEST_F(Measurements, TellAFrozenDatabaseFromAFrozenWorker) {
   const std::string pipeline = LOGQUAKE_SOURCE_DIR + "/examples/first-pipeline.toml";
   const auto rows = rows_of(
-      {pipeline, "--set", R"(fault=[{ at = "5s", pause = { node = "connect-1", for = "15s" } }])",
+      {pipeline, "--set", R"(fault=[{ at = "7s", pause = { node = "connect-1", for = "15s" } }])",
        "--vary", "fault.0.pause.node=database-1,connect-1"});
 
   EXPECT_NEAR(seconds_unavailable(rows[0], "writes"), 15, 1);

@@ -75,6 +75,12 @@ constexpr LibraryRow library_rows[] = {
      "internal.library=kafka-python partition.assignment.strategy=range,roundrobin"},
     {"kafka-python", {3, 0, 0}, "acks=1 enable.idempotence=false", "session.timeout.ms=10000"},
     {"kafka-python", {2, 2, 0}, "retries=0", "", AutoCommit::earlier_polls, false},
+    {"kafka-python",
+     {2, 1, 0},
+     "internal.library=kafka-python-2.0",
+     "internal.library=kafka-python-2.0",
+     AutoCommit::earlier_polls,
+     false},
     // It retries until request_timeout_ms, and commits from a task of its own.
     {"aiokafka",
      {},

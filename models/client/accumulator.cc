@@ -317,8 +317,10 @@ void Accumulator::finish(BatchId id) {
 }
 
 bool Accumulator::is_held(const ProducerBatch& batch) const {
-  return config_.client.library->expires_whole_partitions &&
-         (batch.is_on_the_wire || (batch.was_unanswered && config_.enable_idempotence));
+  const auto& library = *config_.client.library;
+  if (batch.is_on_the_wire)
+    return library.expires_whole_partitions || library.ends_requests_at_expiry;
+  return library.expires_whole_partitions && batch.was_unanswered && config_.enable_idempotence;
 }
 
 std::map<TopicPartition, Instant> Accumulator::expirable_partitions() const {

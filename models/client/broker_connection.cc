@@ -19,12 +19,17 @@ BrokerConnection::BrokerConnection(Shared& shared, const sim::Address& address)
 
 bool BrokerConnection::check_ready() {
   if (shared_.states.state(index_) != ConnectionState::ready) return false;
-  if (channel_.is_connected() && !channel_.has_peer_closed()) return true;
+  if (channel_.is_connected() && (!channel_.has_peer_closed() || loses_next_write())) return true;
   // After a reset, responses that had arrived can still be read.
   if (channel_.has_peer_closed()) channel_.close();
   disconnect({logquake::ErrorCode::connection_reset,
               format("the connection to {} was lost", channel_.address())});
   return false;
+}
+
+bool BrokerConnection::loses_next_write() const {
+  return has_sent_unanswered_ && shared_.config.library->misses_closed_connections &&
+         channel_.has_peer_closed();
 }
 
 bool BrokerConnection::is_connecting() const {

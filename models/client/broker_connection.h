@@ -60,6 +60,11 @@ class BrokerConnection {
 
   template <class Request>
   Status send_unanswered(Request request) {
+    if (loses_next_write()) {
+      channel_.close();
+      return {};
+    }
+    has_sent_unanswered_ = true;
     auto sent = channel_.send_unanswered(std::move(request));
     if (!sent) check_ready();
     return sent;
@@ -76,6 +81,7 @@ class BrokerConnection {
  private:
   Status connect_after_backoff();
   Status shake_hands();
+  bool loses_next_write() const;
   void disconnect(logquake::Error why);
 
   Shared& shared_;
@@ -83,6 +89,7 @@ class BrokerConnection {
   Channel channel_;
   logquake::Error last_failure_;
   bool was_last_attempt_ok_ = false;
+  bool has_sent_unanswered_ = false;
 };
 
 }  // namespace logquake::kafka

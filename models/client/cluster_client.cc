@@ -96,6 +96,7 @@ BrokerConnection& ClusterClient::least_loaded() {
     const bool is_overdue = config_.rebootstraps && seeks_metadata_since_ &&
                             node_.now() - *seeks_metadata_since_ > config_.rebootstrap_trigger;
     auto all = candidates(is_overdue || metadata_.brokers().empty());
+    if (!config_.library->asks_least_loaded_broker) return *all.front();
     if (config_.rebootstraps && least_loaded_of(all) == nullptr) all = candidates(true);
     auto* best = least_loaded_of(all);
     if (best == nullptr)

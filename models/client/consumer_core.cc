@@ -119,6 +119,8 @@ Outcome<> ConsumerCore::subscribe(std::vector<std::string> topics, RebalanceList
   if (heartbeat_) extract_remote_regex();
   listener_ = std::move(listener);
   next_auto_commit_ = node_.now() + config_.auto_commit_interval;
+  if (config_.client.library->has_free_commit_timer)
+    next_auto_commit_ -= node_.random().between(Duration::zero(), config_.auto_commit_interval);
   want_topics();
   cluster_.request_refresh();
   group_->note_poll();

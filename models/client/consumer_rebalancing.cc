@@ -180,7 +180,7 @@ void ConsumerCore::start_reading(const std::vector<TopicPartition>& assigned,
   positions_.assign(read);
   node_.record(client::PartitionsAssigned{config_.client.client_id, config_.group_id,
                                           group_->member_id(), group_->generation(), assigned});
-  if (config_.client.library->restarts_commit_timer)
+  if (!config_.client.library->has_free_commit_timer)
     next_auto_commit_ = node_.now() + config_.auto_commit_interval;
   want_topics();
   follow_metadata();

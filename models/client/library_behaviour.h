@@ -22,6 +22,9 @@ struct LibraryBehaviour {
   bool asks_api_versions = true;  // on every connection
   bool refreshes_metadata_on_disconnect = true;
   Duration metadata_min_age{};
+  bool asks_least_loaded_broker = true;  // for metadata; otherwise it asks any
+  /// With acks=0 it never reads, so it writes one more request to a connection that has closed.
+  bool misses_closed_connections = false;
 
   /// A failed attempt to connect uses up a retry of the waiting batches.
   bool counts_failed_connects = false;
@@ -31,7 +34,8 @@ struct LibraryBehaviour {
   bool retries_independently = false;
   /// Batches that failed together are retried in their order, even without idempotence.
   bool retries_in_order = false;
-  /// A request times out at the latest when its oldest batch expires, and closes the connection.
+  /// A batch that awaits a response does not expire by itself. Its request times out within a
+  /// second of that moment, and closes the connection.
   bool ends_requests_at_expiry = false;
   /// A partition's batches expire together, and only while none of them awaits a response.
   bool expires_whole_partitions = false;
@@ -41,7 +45,8 @@ struct LibraryBehaviour {
   Liveness liveness = Liveness::polling;
   /// Commits include the positions of partitions that have not delivered a record yet.
   bool commits_unread_partitions = true;
-  bool restarts_commit_timer = true;  // at each assignment
+  /// The auto-commit timer runs beside the group. Otherwise each assignment restarts it.
+  bool has_free_commit_timer = false;
   /// The fetcher of the last generation can deliver one more record, which then comes again.
   bool may_repeat_after_rebalance = false;
   bool resets_by_duration = false;  // KIP-1106

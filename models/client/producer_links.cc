@@ -151,7 +151,8 @@ void ProducerCore::receive_from(Link& link) {
     auto deadline = request.sent_at + config_.client.request_timeout;
     if (const auto* batch = accumulator_.find(request.batches.front());
         batch != nullptr && library.ends_requests_at_expiry)
-      deadline = std::min(deadline, batch->created + config_.delivery_timeout);
+      deadline = std::min(deadline, batch->created + config_.delivery_timeout +
+                                        node_.random().between(Duration::zero(), Duration(1s)));
     const auto left = std::max(deadline - node_.now(), Duration::zero());
     const auto response = connection->await<ProduceResponse>(request.id, left);
     link.in_flight.pop_front();
@@ -160,7 +161,8 @@ void ProducerCore::receive_from(Link& link) {
     } else {
       on_broken(request, client_error(response.error()).code);
     }
-    if (library.expires_whole_partitions) lifecycle_.notify_all();
+    if (library.expires_whole_partitions || library.ends_requests_at_expiry)
+      lifecycle_.notify_all();
     link.work.notify_all();
   }
 }

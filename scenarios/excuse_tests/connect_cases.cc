@@ -161,7 +161,7 @@ std::vector<ExcuseCase> connect_cases() {
 
       {"connect.failed-task", {"defects/poison-record"}, unknown(no_fault)},
       {"connect.lost-task-configs",
-       {races + "lost-task-configs", 84},
+       {races + "lost-task-configs", 8},
        unknown(with<connect::TasksCommitted>([](auto& fact) { fact.inconsistent = true; }))},
       {"connect.source-filter", filtered_by("connector.0.json/"),
        found_by("rows-converge", without<connect::SourceRecordSkipped>())},
@@ -226,7 +226,7 @@ std::vector<ExcuseCase> connect_cases() {
        {polled("datetime(6)", "'2024-03-01 12:00:00.123456'")},
        arriving_as<other_moment>()},
       {"jdbc.no-socket-timeout",
-       {races + "no-socket-timeout", 1},
+       {races + "no-socket-timeout", 25},
        run_with({}, "jdbc-source.reads-nothing")},
 
       {"cdc.lost-position",
@@ -244,7 +244,7 @@ std::vector<ExcuseCase> connect_cases() {
       {"cdc.unlogged-change", {unlogged}, without<database::ChangeUnlogged>()},
       {"cdc.no-row-events", {unlogged}, without<database::ChangeUnlogged>()},
       {"cdc.half-a-change",
-       {"cdc-swarm", 9210286},
+       {races + "half-a-change"},
        {.defect = "cdc.skip-rest-of-transaction",
         .runs_again = true,
         .scenario = "defects/long-transaction",

@@ -48,7 +48,10 @@ std::vector<ExcuseCase> postgres_cdc_cases() {
         {"database.0.postgresql_conf/synchronized_standby_slots=nobody",
          "connector.0.json/slot.failover=true", "connector.0.json/heartbeat.interval.ms=0",
          "settle=30s", "fault=[]"}},
-       {.defect = "cdc.skip-lower-lsns", .runs_again = true, .scenario = "pg-outbox"}},
+       {.sets = {"connector.0.json/heartbeat.interval.ms=0"},
+        .defect = "cdc.skip-lower-lsns",
+        .runs_again = true,
+        .scenario = "pg-outbox"}},
       {"cdc.lost-wal", {inputs + "fsync-off"}, with<postgres::Started>([](auto& fact) {
          fact.fsync = true;
        })},

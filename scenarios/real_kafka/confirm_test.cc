@@ -205,7 +205,14 @@ class ObservedKafka : public OtherSettings {
 
 TEST_F(RealScenario, LetsTheForbiddenHarmDecide) {
   const auto forbidding = [this](const std::string& harm) {
-    return *confirm(read(producer + R"(properties = "enable.idempotence=false"
+    return *confirm(read(producer + R"([[topic]]
+name = "safe"
+replicas = 3
+[[workload]]
+type = "produce"
+topic = "safe"
+every = "100ms"
+properties = "enable.idempotence=false"
 [cluster]
 version = "4.3"
 [[fault]]
@@ -215,8 +222,8 @@ power_loss = { node = "leader-of:orders-0", fate = "lost" }
 at = "11s"
 restart = { node = "crashed" }
 [[fault]]
-at = "18s"
-invoke = { action = "fail-requests", argument = "Produce drop=connection topic=orders" }
+at = "1s"
+invoke = { action = "fail-requests", argument = "Produce drop=connection topic=safe" }
 [[expect]]
 allow = "loss"
 forbid = ")" + harm + "\"\n"),

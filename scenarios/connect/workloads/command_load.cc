@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <string>
 #include <utility>
 
@@ -43,8 +44,11 @@ void read_terminal(TableReader& parameters, KafkaPlan& plan, DatabaseUsers& user
 
 std::vector<LoadClient> terminals(const KafkaPlan& plan) {
   std::vector<LoadClient> clients;
-  for (const auto& workload : plan.commands) {
-    clients.emplace_back([&workload](std::shared_ptr<Progress> progress) {
+  for (auto workload : plan.commands) {
+    // The workers refuse requests during the rebalance that starts the last connector's tasks.
+    if (!plan.operations.connectors.empty())
+      workload.after = std::max<Duration>(workload.after, 100ms);
+    clients.emplace_back([workload](std::shared_ptr<Progress> progress) {
       return command_client(workload, std::move(progress));
     });
   }

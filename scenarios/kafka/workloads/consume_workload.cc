@@ -174,7 +174,9 @@ sim::Program consume_client(ConsumeWorkload workload, std::shared_ptr<Progress> 
                             ? nullptr
                             : std::make_unique<Copier>(node, workload, *progress, *clients);
     auto consumer = join();
-    auto next_commit = node.now() + workload.commits_received.value_or(0s);
+    // The timer's phase depends on when the library has started.
+    auto next_commit = node.now() + node.random().split("commits").between(
+                                        Duration::zero(), workload.commits_received.value_or(0s));
     auto stays = node.random().split("stay");
     auto leaves_at = node.now() + drawn_stay(workload.stay, stays);
     const auto process = [&](PolledRecords& records) {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "models/client/facts.h"
+#include "models/client/library_behaviour.h"
 #include "models/client/member_facts.h"
 #include "models/client/transaction_facts.h"
 #include "models/protocol/consumer_group_messages.h"
@@ -104,8 +105,8 @@ class RealConsumer : public DrivenConsumer {
     auto& partition = partitions_[record.partition];
     if (!partition.start && record.offset < partition.next && record.offset == partition.epoch_end)
       partition.start = {record.offset, "truncation"};
-    // kafka-go's old fetcher can deliver the record at the new position before the new one does.
-    if (!partition.start && record.offset + 1 == partition.next && partition.announced &&
+    if (config_.client.library->may_repeat_after_rebalance && !partition.start &&
+        record.offset + 1 == partition.next && partition.announced &&
         partition.announced->offset == record.offset)
       partition.start = partition.announced;
     if (partition.start &&
