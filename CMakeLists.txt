@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(logquake VERSION 0.6.0 LANGUAGES CXX
   DESCRIPTION "Deterministic simulation testing for Kafka platforms")
 
@@ -13,7 +13,7 @@ if(NOT PROJECT_IS_TOP_LEVEL)
   set_property(DIRECTORY PROPERTY EXCLUDE_FROM_ALL ON)
 endif()
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # it would switch unity builds off

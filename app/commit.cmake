@@ -1,5 +1,5 @@
 # Writes the commit of SOURCE_DIR into the C++ file OUTPUT, and leaves the file alone if it has not changed.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 # With --git-dir, git does not search upward and find the repository of a project that contains this one.
 execute_process(COMMAND git --git-dir=${SOURCE_DIR}/.git rev-parse --verify --quiet HEAD

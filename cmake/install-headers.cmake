@@ -1,6 +1,6 @@
 # Installs the public headers, and those that they include. Runs during `cmake --install`, so that it
 # sees the current includes. Needs SOURCE_DIR and INCLUDE_DIR.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 cmake_path(ABSOLUTE_PATH INCLUDE_DIR BASE_DIRECTORY "${CMAKE_INSTALL_PREFIX}")
 
 file(STRINGS "${SOURCE_DIR}/cmake/public_headers.txt" wanted REGEX "^[a-z]")

@@ -104,21 +104,45 @@ bare_debian() {
 use_python_tools() {
   local tools=$PWD/build/python-tools
   if ! cmp -s packaging/tools.txt "$tools/tools.txt"; then
-    /usr/bin/python3 -m venv --clear "$tools" && "$tools/bin/pip" install --quiet -r packaging/tools.txt &&
+    python3 -m venv --clear "$tools" && "$tools/bin/pip" install --quiet -r packaging/tools.txt &&
       cp packaging/tools.txt "$tools/" || return 1
   fi
   python_tools=$tools/bin
   export python_tools
 }
 
-# Installs conda-forge's GCC and actionlint, and sets $conda_tools to their folder. Fails without micromamba.
+# Installs conda-forge's actionlint, and sets $conda_tools to its folder. Fails without micromamba.
 use_conda_tools() {
   conda_tools=$PWD/build/conda-tools/bin
   export conda_tools
   [ -x "$conda_tools/actionlint" ] || {
     command -v micromamba >/dev/null &&
-      micromamba create --quiet --yes --prefix "${conda_tools%/bin}" --channel conda-forge gxx_linux-64 actionlint
+      micromamba create --quiet --yes --prefix "${conda_tools%/bin}" --channel conda-forge actionlint
   }
+}
+
+has_toolchain() {
+  [ "$("${CXX:-g++}" -dumpversion 2>/dev/null | cut -d . -f 1)" -ge 16 ] 2>/dev/null &&
+    printf '4.4\n%s\n' "$(cmake --version 2>/dev/null | awk 'NR == 1 { print $3 }')" | sort -CV
+}
+
+# Where GCC 16 or CMake 4.4 is missing, this puts conda-forge's on the PATH.
+use_toolchain() {
+  local prefix=$PWD/build/toolchain driver
+  has_toolchain && return
+  if [ ! -x "$prefix/path/g++" ]; then
+    command -v micromamba >/dev/null || give_up "the build needs GCC 16 and CMake 4.4: install them, or micromamba, which then fetches them"
+    micromamba create --quiet --yes --prefix "$prefix" --channel conda-forge gxx=16 cmake=4.4 ||
+      give_up "micromamba could not install GCC 16 and CMake 4.4"
+    mkdir -p "$prefix/path"
+    ln -sf ../bin/{cmake,ctest} "$prefix/path/"
+    # The system's own headers and libraries take the place of conda-forge's.
+    for driver in gcc g++; do
+      printf '#!/bin/sh\nexec "%s" --sysroot=/ "$@"\n' "$prefix/bin/$driver" >"$prefix/path/$driver"
+      chmod +x "$prefix/path/$driver"
+    done
+  fi
+  export PATH=$prefix/path:$PATH CXX=$prefix/path/g++
 }
 
 # How many compilers fit: one a core, and 3.2 GB of memory each.
@@ -133,6 +157,7 @@ jobs() {
 
 # configure PRESET [cmake's options]
 configure() {
+  use_toolchain
   cmake --preset "$@" -D "CMAKE_CXX_COMPILER_LAUNCHER=$PWD/cmake/compile" >"build/$1.configure.log" 2>&1 || {
     cat "build/$1.configure.log"
     return 1

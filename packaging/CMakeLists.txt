@@ -1,6 +1,6 @@
 # Packages a program that is already built: with CPack, or as a wheel with scikit-build-core.
 # STAGE holds the files in their layout below a prefix; packaging/package fills it.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(logquake_packages LANGUAGES NONE)
 
 if(SKBUILD)

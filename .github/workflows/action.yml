@@ -8,7 +8,10 @@ jobs:
     runs-on: ubuntu-latest
     container: debian:12
     steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates
       - uses: actions/checkout@v4
+      - uses: mamba-org/setup-micromamba@v2  # for GCC 16 and CMake 4.4
+        with: {init-shell: none}
       - uses: ./
         with:
           scenario: users-table-to-replica

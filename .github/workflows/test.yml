@@ -19,7 +19,7 @@ jobs:
       CCACHE_DIR: /var/cache/logquake-ccache
       CCACHE_MAXSIZE: 2G
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git npm zstd
+      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates git zstd
       - uses: actions/checkout@v4
         with: {fetch-depth: 0}  # lint starts at the commit in .ci/linted
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
@@ -28,4 +28,13 @@ jobs:
           path: /var/cache/logquake-ccache
           key: ccache-${{ github.sha }}
           restore-keys: ccache-
+      - uses: mamba-org/setup-micromamba@v2  # for GCC 16 and CMake 4.4
+        with: {init-shell: none}
+      - uses: actions/setup-python@v6
+      - uses: actions/setup-java@v5
+        with: {distribution: temurin, java-version: '25'}
+      - uses: actions/setup-node@v6
+        with: {node-version: '26'}
+      - uses: actions/setup-go@v6
+        with: {go-version: '1.27'}
       - run: .ci/run

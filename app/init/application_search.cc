@@ -229,8 +229,8 @@ class ApplicationSearch {
                         factory.empty() ? "kafkaListenerContainerFactory" : factory[0].value};
     const auto files = files_of(use, command);
     const auto topics = topics_of(subscription.topics, command);
-    auto groups =
-        command.group.empty() ? groups_of(code, subscription, use, files) : Values{{command.group}};
+    Values groups{{command.group}};
+    if (command.group.empty()) groups = groups_of(code, subscription, use, files);
     std::erase_if(groups, [](const auto& each) { return each.value.empty(); });
     const bool is_guess = groups.empty();
     const bool has_no_group =

@@ -3,7 +3,7 @@
 #   cmake -S . -B build -G Ninja -DLOGQUAKE_REPOSITORY=https://... && cmake --build build && build/lost-answer
 #
 # With -DLOGQUAKE_FOLDER=path it takes a copy of the sources instead, as a submodule would be.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(lost_answer LANGUAGES CXX)
 
 set(LOGQUAKE_REPOSITORY "" CACHE STRING "The git repository of logquake")

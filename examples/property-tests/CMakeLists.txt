@@ -1,5 +1,5 @@
 # See docs/property-tests.md.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(orders LANGUAGES CXX)
 
 find_package(logquake REQUIRED)

@@ -2,7 +2,7 @@
 #
 #   cmake -S . -B build -DCMAKE_PREFIX_PATH=/where/logquake/is/installed
 #   cmake --build build && ctest --test-dir build
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(seat_booking LANGUAGES CXX)
 
 find_package(logquake 0.1 REQUIRED)

@@ -274,7 +274,8 @@ class Draw {
   }
 
   void strike_kind(const std::string& kind, Duration at, sim::Random& random) {
-    const auto& traits = traits_of(sim::fault_named(kind).value());
+    const auto fault = sim::fault_named(kind).value();
+    const auto& traits = traits_of(fault);
     if (traits.swarm_place > 0 && chain_kinds(traits.family).empty())
       return strike(traits.family, kind, at, random);
     const auto nodes = candidates(traits);

@@ -239,8 +239,8 @@ Values Evaluation::of_string(const SourceCode& code, std::size_t at) {
     auto values = of_key(captured(text, R"re((?:env|envconfig|mapstructure):"([A-Z_]+))re"),
                          code.file(), false);
     const auto fallback = captured(text, R"re((?i)default(?::"|=)([^"]+))re");
-    return takes_default(values) && !fallback.empty() ? with_default(values, {{fallback, where}})
-                                                      : values;
+    if (!takes_default(values) || fallback.empty()) return values;
+    return with_default(values, {{fallback, where}});
   }
   if (text.starts_with("#{")) {  // Spring's expression language
     const auto quoted = captured(text, R"('(\$\{[^']*)')");
@@ -255,7 +255,8 @@ Values Evaluation::of_string(const SourceCode& code, std::size_t at) {
   Values values{{"", where}};
   for (const auto& piece : all_matches(text, R"(\$?\{([^}]*)\}|\$(\w+)|[^${]+)")) {
     const auto name = piece.groups[1] + piece.groups[2];
-    values = concatenated(values, name.empty()                  ? Values{{piece.groups[0], where}}
+    const Values literal{{piece.groups[0], where}};
+    values = concatenated(values, name.empty()                  ? literal
                                   : has_match(name, R"(^\w+$)") ? of_variable(name, code, at)
                                                                 : of_member(name, code));
   }

@@ -86,8 +86,9 @@ class GroupStory {
     for (const auto& id : ids) join({.id = id});
     wait(6s);
     for (const auto& id : ids) {
-      sync(id, id == group.leader() ? std::vector<SyncGroupAssignment>{{ids[0], to_bytes("all")}}
-                                    : std::vector<SyncGroupAssignment>{});
+      std::vector<SyncGroupAssignment> assignments;
+      if (id == group.leader()) assignments.push_back({ids[0], to_bytes("all")});
+      sync(id, assignments);
     }
     stored();
   }

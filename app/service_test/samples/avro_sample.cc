@@ -49,7 +49,8 @@ class AvroExample {
       }
       case Kind::map: {
         const auto item = of(*type.members[0], name);
-        return Json(item ? Json::Object{{"key", *item}} : Json::Object());
+        if (!item) return Json(Json::Object());
+        return Json(Json::Object{{"key", *item}});
       }
       case Kind::record: {
         Json::Object record;

@@ -130,9 +130,11 @@ class SchemaExample {
       } else if (key == "properties" && all.object() != nullptr) {
         for (const auto& [name, property] : members(value)) {
           const auto* earlier = all.find(name);
-          all.set(name, earlier == nullptr
-                            ? property
-                            : Json(Json::Object{{"allOf", Json::Array{*earlier, property}}}));
+          if (earlier == nullptr) {
+            all.set(name, property);
+          } else {
+            all.set(name, Json::Object{{"allOf", Json::Array{*earlier, property}}});
+          }
         }
       }
       merged.set(key, std::move(all));

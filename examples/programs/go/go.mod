@@ -1,6 +1,6 @@
 module example.com/shop
 
-go 1.19
+go 1.27
 
 require (
 	github.com/go-sql-driver/mysql v1.7.1

@@ -113,9 +113,11 @@ HttpResponse Subjects::of_schemas(const Path& path) const {
   for (const auto& [name, subject] : subjects_) {
     for (const auto& [number, own] : subject.live) {
       if (own != id) continue;
-      found.push_back(path[3] == "subjects"
-                          ? Json(name)
-                          : Json(Json::Object{{"subject", name}, {"version", number}}));
+      if (path[3] == "subjects") {
+        found.emplace_back(name);
+      } else {
+        found.emplace_back(Json::Object{{"subject", name}, {"version", number}});
+      }
     }
   }
   return registry_answer(found);

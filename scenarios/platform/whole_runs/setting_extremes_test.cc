@@ -84,10 +84,10 @@ std::vector<std::string> extremes_of(const SettingRow& row) {
   } else if (row.type == SettingType::int16 || row.type == SettingType::int32 ||
              row.type == SettingType::int64) {
     constexpr std::array<std::string_view, 4> low{"0", "1", "14", "1024"};
-    std::any_of(low.begin(), low.end(), take);
+    (void)std::any_of(low.begin(), low.end(), take);
     constexpr std::array<std::string_view, 3> high{"2000000000", "30000", "100"};
     // No machine has room for more partitions.
-    std::any_of(high.begin() + (row.name.ends_with(".partitions") ? 2 : 0), high.end(), take);
+    (void)std::any_of(high.begin() + (row.name.ends_with(".partitions") ? 2 : 0), high.end(), take);
   }
   return values;
 }
