@@ -42,12 +42,12 @@ def differences(model: Outcome, real: Outcome) -> list[str]:
 
 
 def longest_gap(times: list[int]) -> int:
-    return round(max((later - earlier for earlier, later in zip(times, times[1:])), default=0) / 1e9)
+    return round(max((later - earlier for earlier, later in itertools.pairwise(times)), default=0) / 1e9)
 
 
 def count_reordered(numbers: list[int]) -> int:
     firsts = list(dict.fromkeys(numbers))
-    return sum(number < highest for number, highest in zip(firsts, itertools.accumulate(firsts, max)))
+    return sum(number < highest for number, highest in zip(firsts, itertools.accumulate(firsts, max), strict=False))
 
 
 def place_of(event: Event) -> tuple[int, int]:

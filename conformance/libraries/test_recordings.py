@@ -14,9 +14,9 @@ HERE = Path(__file__).parent
 def test_the_model_agrees_with_every_recording_that_is_not_listed():
     lines = (HERE / "differences.txt").read_text().splitlines()
     listed = {int(line.split()[0]) for line in lines if line[:1].isdigit()}
-    cases, reals = zip(*(each for each in recordings.load(HERE / "recorded.jsonl") if each[0].seed not in listed))
+    cases, reals = zip(*(each for each in recordings.load(HERE / "recorded.jsonl") if each[0].seed not in listed), strict=False)
     with concurrent.futures.ProcessPoolExecutor() as pool:
-        found = dict(zip((case.seed for case in cases), map(differences, pool.map(closest, cases, reals), reals)))
+        found = dict(zip((case.seed for case in cases), map(differences, pool.map(closest, cases, reals), reals), strict=False))
 
     assert len(found) > 500
     assert {seed: measures for seed, measures in found.items() if measures} == {}

@@ -47,7 +47,7 @@ def write_copies(batch: list[Mutant], out: Path) -> dict[Path, Path]:
 
 
 def with_values(command: list[str], values: dict[str, Path]) -> list[str]:
-    return [str(values.get(option, word)) for option, word in zip(["", *command], command)]
+    return [str(values.get(option, word)) for option, word in zip(["", *command], command, strict=False)]
 
 
 def build_program(batch: list[Mutant], build: Path, out: Path, pool: Executor) -> Path:

@@ -70,7 +70,7 @@ def result_of(program: Path, mutant: Mutant, baseline: list[Hunt], budget: int) 
     reaching.sort(key=lambda each: (not re.search(mutant.system.swarms, each.swarm.stem), each.first_seed))
     seeds = changed = unknown = 0
     for correct in reaching[:budget // SEEDS_PER_HUNT]:
-        for before, after in zip(correct.runs, hunt(program, correct.swarm, correct.first_seed, mutant.number).runs):
+        for before, after in zip(correct.runs, hunt(program, correct.swarm, correct.first_seed, mutant.number).runs, strict=False):
             seeds += 1
             if after.fails() and not before.fails():
                 return "found", f"run {seeds}, {correct.swarm.stem} {after.seed} {after.verdict}: {after.message}"

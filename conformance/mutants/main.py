@@ -48,7 +48,7 @@ def main() -> None:
         for swarm, run in ((each.swarm, run) for each in baseline for run in each.runs if run.fails()):
             print(f"{swarm.stem} {run.seed} fails without a mutant: {run.message}", file=sys.stderr)
         results = pool.map(lambda mutant: result_of(program, mutant, baseline, options.budget), chosen)
-        for mutant, (result, evidence) in zip(chosen, results):
+        for mutant, (result, evidence) in zip(chosen, results, strict=False):
             show(mutant, result, evidence)
             totals[result] += 1
     print(", ".join(f"{totals[result]} {result}" for result in ("found", "survived", "not executed")), file=sys.stderr)

@@ -1,4 +1,5 @@
 """Finds the places of a C++ source that can be mutated, and writes switchable mutants into it."""
+import itertools
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -81,7 +82,7 @@ def is_step(statement: Node) -> bool:
 
 def swaps(block: Node) -> Iterator[Site]:
     steps = statements(block)
-    for first, second in zip(steps, steps[1:]):
+    for first, second in itertools.pairwise(steps):
         one, other = text(first), text(second)
         if is_step(first) and is_step(second) and INPUT_OUTPUT.search(one + other) and "std::move" not in one + other:
             yield site("swap", first, second, f"{one} {other}",

@@ -6,9 +6,9 @@ import re
 import shutil
 import subprocess
 import sys
+import tomllib
 
 import pytest
-import tomllib
 
 OPTIONS = "-f infra/base.yml -f infra/more/extra.yml --env-file one.env --env-file two.env --profile app"
 FILES = {

@@ -4,7 +4,7 @@ import os
 import pathlib
 import shlex
 import subprocess
-from typing import Callable
+from collections.abc import Callable
 from xml.etree import ElementTree
 
 import pytest

@@ -7,7 +7,7 @@ import signal
 import sys
 import time
 import traceback
-from typing import Callable
+from collections.abc import Callable
 
 from adapter import NAME, Consumer, Producer, Record, Recoverable, report
 

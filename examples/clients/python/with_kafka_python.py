@@ -1,7 +1,8 @@
 """kafka-python, from 2.2 on: earlier releases have neither idempotence nor read_committed."""
 import logging
+from collections.abc import Callable
 from os import environ
-from typing import Any, Callable
+from typing import Any
 
 import kafka
 from adapter import BROKERS, NAME, Record, Recoverable, delivered, report

@@ -1,6 +1,7 @@
 """librdkafka, through confluent-kafka."""
+from collections.abc import Callable
 from os import environ
-from typing import Any, Callable
+from typing import Any
 
 import confluent_kafka
 from adapter import BROKERS, NAME, Record, Recoverable, delivered, report

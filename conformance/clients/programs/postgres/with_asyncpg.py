@@ -17,7 +17,7 @@ JOB = (
     uuid.UUID(int=7),
     decimal.Decimal("-0.05"),
     '{"n": 1}',
-    datetime.datetime(1999, 1, 2, tzinfo=datetime.timezone.utc),
+    datetime.datetime(1999, 1, 2, tzinfo=datetime.UTC),
     datetime.timedelta(days=1, seconds=2),
     ["waiting", None],
     "done",

@@ -187,7 +187,7 @@ class Librdkafka(KafkaPython):
 
 
 def pairs(words: list[Any]) -> list[tuple[str, Any]]:
-    return [(name.decode(), value) for name, value in zip(words[::2], words[1::2])]
+    return [(name.decode(), value) for name, value in zip(words[::2], words[1::2], strict=False)]
 
 
 def execute(library: KafkaPython, verb: str, words: list[Any]) -> tuple[str, ...]:
@@ -214,7 +214,7 @@ def main() -> None:
         verb, *words = line.rstrip("\n").split(" ")
         try:
             say("ok", *execute(library, verb, [None if each == "-" else base64.b64decode(each) for each in words]))
-        except Exception as error:
+        except Exception as error:  # noqa: BLE001  The caller gets every error of the library as an answer.
             if verb == "poll":  # The libraries' own examples log this and poll again.
                 print(repr(error), file=sys.stderr, flush=True)
                 say("ok")
