@@ -9,6 +9,8 @@ target_compile_options(logquake_warnings INTERFACE
   $<$<CXX_COMPILER_ID:GNU>:-Wshadow=local>
   # Designated initialisers leave out what has a default: that is what they are for.
   -Wno-missing-field-initializers
+  # Clang reports the std::aligned_storage in RapidCheck's headers. GCC still reports our own uses of deprecated names.
+  $<$<CXX_COMPILER_ID:Clang>:-Wno-deprecated-declarations>
   # GCC 12 sees overlapping copies inside std::string that are not there (its bug 105651).
   $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict>
   # GCC 12 at -O3 takes the unused room of small inline buffers for reads of it (its bug 105562).
