@@ -29,7 +29,7 @@ struct ServerEvent {
 
 class EventStreams {
  public:
-  explicit EventStreams(sim::Node& node) : node_(node), emitted_(node, "an event to send") {}
+  explicit EventStreams(sim::Node& node) : emitted_(node, "an event to send") {}
 
   /// Sends what `missed` gives, then what is emitted, until the device is gone. Blocks.
   void serve(const std::string& audience, sim::Connection& connection,
@@ -43,7 +43,6 @@ class EventStreams {
     std::deque<std::string> unsent{};
   };
 
-  sim::Node& node_;
   sim::Signal emitted_;
   std::map<std::int64_t, Stream> streams_;
   std::int64_t opened_ = 0;

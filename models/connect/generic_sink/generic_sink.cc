@@ -58,11 +58,10 @@ class GenericSinkTask : public SinkTask {
 
  private:
   void report_ignored_delete(const SinkRecord& record) {
-    SinkRecordSkipped fact{
-        .connector = context_.id.connector,
-        .task = context_.id.task,
-        .partition = format("{}-{}", record.original_topic, record.kafka_partition),
-        .offset = record.kafka_offset};
+    SinkRecordSkipped fact{.connector = context_.id.connector,
+                           .task = context_.id.task,
+                           .partition = {record.original_topic, record.kafka_partition},
+                           .offset = record.kafka_offset};
     fact.stage = "TASK_PUT";
     fact.by = delivery_.delete_setting;
     context_.node.record(fact, record.delivered);
