@@ -52,7 +52,10 @@ def copies(paths: Iterable[object]) -> list[Entry]:
 
 def with_libraries(executable: str) -> list[Entry]:
     listing = subprocess.run(["ldd", executable], capture_output=True, text=True, check=False).stdout
-    return copies([executable, *re.findall(r"(/\S+) \(", listing)])
+    # An image has no ld.so.cache, so a library that only the cache finds goes to a standard folder.
+    paths = re.findall(r"(/\S+) \(", listing)
+    elsewhere = [Path(path) for path in paths if not path.startswith(("/lib", "/usr/lib"))]
+    return copies([executable, *paths]) + [file(f"usr/lib/{path.name}", path.read_bytes()) for path in elsewhere]
 
 
 def gzipped(data: bytes) -> bytes:

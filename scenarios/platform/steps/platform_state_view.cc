@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "models/broker/group_facts.h"
+#include "models/connect/facts.h"
 #include "models/protocol/internal_topics.h"
 #include "models/zookeeper/ensemble_facts.h"
 #include "scenarios/common/database_users.h"
