@@ -28,8 +28,15 @@ std::vector<TableRow> table_rows_of(const database::ResultSet& result) {
 Result<std::string> call_connector(sim::Node& node, const sim::Address& worker, const char* method,
                                    const std::string& path, std::string body = {}) {
   constexpr int first_error = 300;
-  const auto answer = connect::call_rest(
-      node, worker, {method, "/connectors/" + path, std::move(body)}, rest_timeout);
+  constexpr int rebalancing = 409;
+  const connect::HttpRequest request{method, "/connectors/" + path, std::move(body)};
+  const auto deadline = node.now() + rest_timeout;
+  auto answer = connect::call_rest(node, worker, request, rest_timeout);
+  // A change makes the workers rebalance, and they refuse the next change meanwhile.
+  while (answer && answer->status == rebalancing && node.now() < deadline) {
+    node.sleep_for(100ms);
+    answer = connect::call_rest(node, worker, request, rest_timeout);
+  }
   if (!answer) return answer.error();
   if (answer->status < first_error) return answer->body;
   return Error{answer->status == 404 ? ErrorCode::not_found : ErrorCode::invalid_argument,
