@@ -267,7 +267,9 @@ class DeadEnds : PlatformAtEnd {
   // Rows that wait for a partition whose followers have stopped for good.
   void of_refused_rows(const kafka::TopicPartition& partition, const CleanHistory::Excuse& excuse) {
     for (const auto& table : rows) {
-      if (table->topic() != partition.topic || !obstacles.of_topic(table->topic())) continue;
+      if (table->topic() != partition.topic) continue;
+      // With acks=1 the leader refuses nothing.
+      const bool refuses_writes = obstacles.of_topic(table->topic()).has_value();
       std::int64_t count = 0;
       const auto missing = table->missing(std::numeric_limits<std::size_t>::max(), count);
       // What the leader has above its high watermark nobody may read.
@@ -276,7 +278,8 @@ class DeadEnds : PlatformAtEnd {
                place.offset >= view.partitions().at(partition).readable;
       };
       const bool none_is_readable = std::ranges::all_of(missing, [&](const std::string& key) {
-        return std::ranges::all_of(table->source().at(key).places, is_held);
+        const auto& places = table->source().at(key).places;
+        return places.empty() ? refuses_writes : std::ranges::all_of(places, is_held);
       });
       if (count == 0 || !none_is_readable) continue;
       explain(*table, excuse);
