@@ -117,7 +117,7 @@ DUAL_WRITE = ('length = "200s"\n[cluster]\nproperties = "default.replication.fac
 
 def test_a_longer_timeout_only_postpones_the_loss(tmp_path: Path) -> None:
     text = " ".join(logquake(tmp_path, DUAL_WRITE, "advise", "--seeds", "1..2", "--runs", "60", "--no-matrix").split())
-    assert re.search(r"outbox.*timeout\.ms=\d+.*ten times as long", text), text
+    assert re.search(r"outbox.*ten times as long: Set \S*timeout\.ms=\d+", text), text
     assert not re.search(r" 1\. \S*timeout\.ms=", text), text
 
 

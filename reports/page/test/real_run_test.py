@@ -122,7 +122,7 @@ class RealRunTest(unittest.TestCase):
         self.assertAlmostEqual(float(drawn), (end(busiest) - end(busiest - 2)) / 2, delta=0.5)
 
     def test_draws_how_many_requests_there_were_and_how_long_they_took(self):
-        self.assertEqual(self.legend("#t=130000&figure=rate&find=sql-1+insert")["INSERT"], "5")  # every = "200ms"
+        self.assertEqual(self.legend("#t=134000&figure=rate&find=sql-1+insert")["INSERT"], "5")  # every = "200ms"
 
         # Most fetches find nothing, and wait for replica.fetch.wait.max.ms.
         self.assertRegex(self.legend("#t=130000&figure=quantiles&find=fetch")["95 %"], r"^5\d\d ms$")
