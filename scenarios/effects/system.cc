@@ -30,6 +30,9 @@ class EffectsPart : public Part {
     if (!table) return;
     plan_ = effects::read_effects_plan(*table);
     setup.node_names.emplace(without_number(test_client_node));
+    // A stored finding times its fault from the start of the load, which must not depend on the
+    // back-off of the operator's client.
+    setup.plan.operations.admin["reconnect.backoff.ms"] = "0";
     const auto& programs = programs_in(setup);
     if (programs.empty())
       root.fail("effects", "expected a [[program]] to send the inputs to, found none");
