@@ -55,7 +55,7 @@ properties = "auto.offset.reset=earliest\\n{consumer}"
 
 
 def causes_in(result, kind):
-    return {cause["entry"] for flow in result["flows"] if flow["kind"] == kind for cause in flow["causes"]}
+    return {cause["cause"] for flow in result["flows"] if flow["kind"] == kind for cause in flow["causes"]}
 
 
 @pytest.mark.parametrize("library", [LIBRDKAFKA, JAVA])

@@ -118,6 +118,11 @@ class BrokerPort : public Interpreter {
     if (const auto* hello = request.body.as<kafka::ApiVersionsRequest>();
         hello != nullptr && hello->client_software_name.empty())
       open.request.body = sim::Payload(kafka::ApiVersionsRequest{"logquake", "1"});
+    // The models' version of OffsetFetch has no field for the epoch of a KIP-848 member.
+    if (const auto* lookup = request.body.as<kafka::OffsetFetchRequest>();
+        lookup != nullptr && !lookup->groups.empty())
+      open.request.body = sim::Payload(
+          kafka::OffsetFetchRequest{lookup->group_id, lookup->topics, lookup->require_stable});
     if (open.fault && open.fault->rule.error != kafka::ErrorCode::none) {
       open.is_withheld = true;
       (void)kafka::error_response(request.body, kafka::version_of(request), open.fault->rule,
