@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <iostream>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 
@@ -32,14 +33,16 @@ class HarmBounds : public ::testing::Test {
   }
 
   /// The run of that seed without checkers, and without what the scenario forbids.
-  static report::RunReport run_with_ledger_alone(const Scenario& swarm, std::uint64_t seed) {
+  static report::RunReport run_with_ledger_alone(const Scenario& swarm, std::uint64_t seed,
+                                                 std::optional<sim::Strategy> strategy = {}) {
     auto scenario = for_seed(swarm, seed).value();
     scenario.swarm.settings.clear();  // or the run would draw them again
     if (auto* faults = scenario.document.find("faults")) faults->remove("sequence");
     scenario.checkers.clear();
     scenario.forbidden.clear();
     scenario.bans = {.internal = scenario.bans.internal};
-    return run(scenario, {.seed = seed, .strategy = strategy_for(swarm, seed)}).report;
+    return run(scenario, {.seed = seed, .strategy = strategy.value_or(strategy_for(swarm, seed))})
+        .report;
   }
 
   /// By harm and cause: "loss (acks=1)".
@@ -80,30 +83,38 @@ TEST_F(HarmBounds, TheSwarmsHaveTheirStoredTotals) {
 
 // Run under the label `slow`.
 TEST_F(HarmBounds, DISABLED_TheLedgerAloneExcusesNoFurtherBug) {
-  // These duplicates lie between a commit and a crash, as their cause says. The bug only moves the
-  // commit or the crash.
-  const std::set<std::string> known{"consumer.commit-before-delivery", "streams.cache-stays-dirty"};
+  // These duplicates have the cause that the ledger names. The first bug moves the commit before a
+  // crash. The second keeps a task running through a fault, so that its producer retries.
+  const std::set<std::string> known{"consumer.commit-before-delivery",
+                                    "connect.keep-work-without-coordinator"};
   std::set<std::string> excused;
   for (const auto& question : paper_.questions) {
     const auto broken = load(question.scenario, {question.defect});
     std::uint64_t seed = 1;
     while (seed <= 200 && run(broken, {.seed = seed}).report.violations.empty()) ++seed;
     const auto with_bug = run_with_ledger_alone(broken, seed);
-    if (seed > 200 || with_bug.verdict != report::Verdict::passed) continue;
+    if (seed > 200 || with_bug.verdict != report::Verdict::passed || excused_in(with_bug).empty())
+      continue;
 
-    // A bug shifts the schedule, so the correct model gets a few more seeds to show the same harm.
+    // A bug shifts the schedule, so the correct model gets other schedules and a few more seeds to
+    // show the same harm.
     std::map<std::string, std::int64_t> without_bug;
     const auto correct = load(question.scenario);
-    for (auto other = seed; other < seed + 8 && !excused_in(with_bug).empty(); ++other) {
-      for (const auto& [cause, count] : excused_in(run_with_ledger_alone(correct, other)))
+    const auto note = [&without_bug](const report::RunReport& report) {
+      for (const auto& [cause, count] : excused_in(report))
         without_bug[cause] = std::max(without_bug[cause], count);
-    }
+    };
+    for (auto other = seed; other < seed + 8; ++other) note(run_with_ledger_alone(correct, other));
+    using Kind = sim::Strategy::Kind;
+    for (const auto kind : {Kind::fifo, Kind::random, Kind::pct})
+      note(run_with_ledger_alone(correct, seed, sim::Strategy{.kind = kind}));
 
     for (const auto& [cause, count] : excused_in(with_bug)) {
       if (count <= 2 * without_bug[cause]) continue;
       excused.insert(question.defect);
       std::cout << question.defect << " passes as " << cause << ": " << question.scenario.name
-                << " --seed " << seed << '\n';
+                << " --seed " << seed << ": " << count << ", and " << without_bug[cause]
+                << " without the bug\n";
     }
   }
   EXPECT_EQ(excused, known);
