@@ -28,6 +28,9 @@ struct LibraryRow {
 
 /// Their version is that of kafka-clients.
 constexpr std::string_view java_libraries = "java spring spring-cloud-stream quarkus";
+/// The other libraries leave the poll loop to the application. Quarkus stops it after a failure.
+constexpr std::string_view retrying_libraries =
+    "spring spring-cloud-stream sarama kafkajs nestjs confluent-js";
 
 constexpr LibraryRow library_rows[] = {
     // KIP-679, KIP-735, KIP-91. In 3.0.0 idempotence stayed off by mistake (KAFKA-13598).
@@ -48,6 +51,7 @@ constexpr LibraryRow library_rows[] = {
      "node-rdkafka",
      {},
      "internal.library=librdkafka request.timeout.ms=60000 internal.replication.timeout.ms=30000 "
+     "socket.connection.setup.timeout.ms=30000 "
      "enable.idempotence=false linger.ms=5 delivery.timeout.ms=300000 "
      "max.in.flight.requests.per.connection=1000000 partitioner.class=consistent_random",
      "internal.library=librdkafka max.poll.records=1 request.timeout.ms=60000 "
@@ -73,10 +77,19 @@ constexpr LibraryRow library_rows[] = {
      {},
      "internal.library=kafka-python retry.backoff.max.ms=100 partitioner.class=murmur2_random",
      "internal.library=kafka-python partition.assignment.strategy=range,roundrobin"},
-    {"kafka-python", {3, 0, 0}, "acks=1 enable.idempotence=false", "session.timeout.ms=10000"},
+    {"kafka-python",
+     {3, 0, 0},
+     "internal.library=kafka-python-2.1 acks=1 enable.idempotence=false",
+     "internal.library=kafka-python-2.1 session.timeout.ms=10000"},
     {"kafka-python", {2, 2, 0}, "retries=0", "", AutoCommit::earlier_polls, false},
     {"kafka-python",
      {2, 1, 0},
+     "internal.library=kafka-python-2.0.4",
+     "internal.library=kafka-python-2.0.4",
+     AutoCommit::earlier_polls,
+     false},
+    {"kafka-python",
+     {2, 0, 4},
      "internal.library=kafka-python-2.0",
      "internal.library=kafka-python-2.0",
      AutoCommit::earlier_polls,
@@ -94,13 +107,15 @@ constexpr LibraryRow library_rows[] = {
     {"sarama",
      {},
      "internal.library=sarama retry.backoff.max.ms=100 reconnect.backoff.ms=0 "
-     "delivery.timeout.ms=2147483647 "
+     "delivery.timeout.ms=2147483647 max.in.flight.requests.per.connection=1 "
      "internal.replication.timeout.ms=10000 socket.connection.setup.timeout.ms=30000 "
      "acks=1 enable.idempotence=false retries=3 partitioner.class=fnv1a_random",
      "internal.library=sarama max.poll.records=1 default.api.timeout.ms=0 "
      "socket.connection.setup.timeout.ms=30000 "
      "auto.commit.interval.ms=1000 session.timeout.ms=10000 max.poll.interval.ms=60000 "
      "partition.assignment.strategy=range"},
+    // Later versions send one batch of a partition at a time.
+    {"sarama", {1, 48, 0}, "max.in.flight.requests.per.connection=5"},
     // Writer and ReaderConfig. The default balancer ignores keys. ReadMessage() commits before it returns.
     {"kafka-go",
      {},
@@ -119,7 +134,7 @@ constexpr LibraryRow library_rows[] = {
      {},
      "internal.library=franz-go reconnect.backoff.ms=0 request.timeout.ms=20000 "
      "internal.replication.timeout.ms=10000 "
-     "retry.backoff.ms=250 retry.backoff.max.ms=5000 "
+     "retry.backoff.ms=250 retry.backoff.max.ms=250 "
      "linger.ms=10 delivery.timeout.ms=2147483647",
      "internal.library=franz-go request.timeout.ms=15000 max.poll.records=2147483647 "
      "auto.offset.reset=earliest max.poll.interval.ms=60000 "
@@ -199,6 +214,7 @@ Result<ClientLibrary> client_library(std::string_view text) {
     library.has_idempotence = row.has_idempotence;
   }
   library.is_java = contains(blank_separated(java_libraries), library.name);
+  library.retries_failed_handler = contains(blank_separated(retrying_libraries), library.name);
   if (contains(known, library.name)) return library;
   return Error{
       ErrorCode::invalid_argument,

@@ -25,6 +25,8 @@ struct ClientLibrary {
   AutoCommit auto_commit = AutoCommit::earlier_polls;
   bool has_idempotence = true;
   bool is_java = false;
+  /// The library calls the handler, and delivers a record again if the handler has thrown.
+  bool retries_failed_handler = false;
   std::string version{};  // its numbers as they were written; empty: the newest
 
   /// Whether it has an option for this setting of the Java client, under any name.

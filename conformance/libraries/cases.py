@@ -12,7 +12,7 @@ FAMILIES = [
     ["java 4.3.1"],
     ["spring 3.7.1"],
     ["confluent-kafka 2.16.2"],
-    ["kafka-python 3.0.13", "kafka-python 2.3.3", "kafka-python 2.0.2"],
+    ["kafka-python 3.0.13", "kafka-python 2.3.3", "kafka-python 2.0.6"],
     ["aiokafka 0.15.0"],
     ["sarama 1.62.0"],
     ["kafka-go 0.4.51"],
@@ -44,13 +44,14 @@ class Case:
     processing_ms: int = 0
     members: int = 1
     life_seconds: int = 0  # after which a client shuts down and a new one starts; 0: never
+    fails_every: int = 0  # The handler throws once in this many records; 0: never.
 
     @property
     def name(self) -> str:
         return self.library.partition(" ")[0]
 
     def simpler(self) -> Iterator["Case"]:
-        """Yields the cases that lack one fault, one setting, the shutdowns, a member or the further partitions."""
+        """Yields the cases that lack one fault, one part, such as a fault, a setting or a member."""
         for fault in self.faults:
             yield dataclasses.replace(self, faults=tuple(each for each in self.faults if each is not fault))
         for name in self.settings:
@@ -59,6 +60,8 @@ class Case:
                 yield dataclasses.replace(self, settings=rest)
         if self.life_seconds:
             yield dataclasses.replace(self, life_seconds=0)
+        if self.fails_every:
+            yield dataclasses.replace(self, fails_every=0)
         if self.members > 1:
             yield dataclasses.replace(self, members=1)
         elif self.partitions > 1:
@@ -81,7 +84,7 @@ def options_of(library: str, role: str) -> dict[str, list[str | int | bool]]:
     """Returns the settings that the library's driver can set, under the Java client's names."""
     name = library.partition(" ")[0]
     is_java = name in ("java", "spring")
-    is_old = library == "kafka-python 2.0.2"
+    is_old = library == "kafka-python 2.0.6"
     options: dict[str, tuple[bool, list[str | int | bool]]]
     if role == "produce":
         options = {
@@ -146,4 +149,6 @@ def draw_case(seed: int) -> Case:
     if draw.random() < 0.2:  # In a backlog all records arrive at once, and the handler is slow.
         return dataclasses.replace(case, count=draw.choice([60, 120]), every_ms=1, processing_ms=1000,
                                    faults=faults[:draw.choice([0, 1])])
+    if draw.random() < 0.15:
+        return dataclasses.replace(case, fails_every=draw.choice([45, 80]), faults=faults[:draw.choice([0, 1])])
     return case

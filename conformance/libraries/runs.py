@@ -13,7 +13,7 @@ from cases import COORDINATOR, Case, Fault
 PROGRAM = os.environ.get("LOGQUAKE") or str(Path(__file__).resolve().parents[2] / "build/release/bin/logquake")
 SECONDS = 240  # The load and the faults are over after 100 s, and Java gives a send up after 120 s.
 FIRST_RECORD_SECONDS = 12  # of a consumer's case; its group has formed by then
-OLDER_LIBRARIES = ("java 3.7.1", "java 2.8.2", "spring 3.7.1", "kafka-python 2.0.2")
+OLDER_LIBRARIES = ("java 3.7.1", "java 2.8.2", "spring 3.7.1", "kafka-python 2.0")
 Event = dict[str, Any]
 
 
@@ -53,7 +53,7 @@ def scenario_of(case: Case, runtime: str) -> str:
     text = f"""length = "{SECONDS}s"
 settle = "1s"
 [cluster]
-version = "{"3.7" if case.library in OLDER_LIBRARIES else "4.3"}"
+version = "{"3.7" if case.library.startswith(OLDER_LIBRARIES) else "4.3"}"
 runtime = "observed"
 properties = {json.dumps(brokers)}
 """
@@ -70,7 +70,8 @@ properties = {json.dumps(brokers)}
         text += table("workload", **records, after=f"{FIRST_RECORD_SECONDS}s",
                       properties="request.timeout.ms=3000\nmetadata.max.age.ms=5000")
         text += table("workload", type="consume", topics=["orders"], group="billing", members=case.members,
-                      processing=f"{case.processing_ms}ms", per_record=True, stay=life, **own)
+                      processing=f"{case.processing_ms}ms", per_record=True, stay=life,
+                      fails_every=case.fails_every, **own)
     # A run heals its faults when all producers have finished. This one never finishes.
     text += table("workload", type="produce", topic="ticks", every="100s")
     client = "producer-1" if case.role == "produce" else "consumer-1"

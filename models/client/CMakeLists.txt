@@ -61,6 +61,7 @@ logquake_test(client
     consumer_positions_test.cc
     consumer_rebalancing_test.cc
     consumer_test.cc
+    library_behaviour_test.cc
     metadata_cache_test.cc
     partitioner_test.cc
     producer_test.cc

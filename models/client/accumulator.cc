@@ -70,7 +70,8 @@ LOGQUAKE_HOT std::int64_t Accumulator::append(SendId send, const TopicPartition&
   auto& queue = queues_[partition].batches;
   auto* batch = queue.empty() ? nullptr : &batches_.at(queue.back());
   if (batch && (batch->was_sent() || batch->is_full)) batch = nullptr;
-  const bool has_lingered = batch && config_.client.library->closes_batches_after_linger &&
+  const bool has_lingered = batch &&
+                            (config_.client.library->closes_batches_after_linger || rebatches()) &&
                             now - batch->created > config_.linger;
   if (has_lingered ||
       (batch && batch->bytes + bytes_in_batch(*batch, record) > config_.batch_size)) {
@@ -96,6 +97,21 @@ std::deque<BatchId>::const_iterator Accumulator::next_in(const Queue& queue) con
   return std::ranges::min_element(queue.batches, {}, [this](BatchId id) {
     return std::max(batches_.at(id).created, batches_.at(id).not_before);
   });
+}
+
+bool Accumulator::rebatches() const {
+  return config_.client.library->rebatches_retries && !config_.enable_idempotence;
+}
+
+std::deque<BatchId>::const_iterator Accumulator::sendable_in(const Queue& queue, LeaderEpoch epoch,
+                                                             Instant now) const {
+  if (queue.batches.empty()) return queue.batches.end();
+  const auto next = next_in(queue);
+  const auto& batch = batches_.at(*next);
+  const bool is_about_to_expire = config_.client.library->expires_whole_partitions &&
+                                  !is_held(batch) &&
+                                  now - batch.created >= config_.delivery_timeout;
+  return backs_off(batch, epoch, now) || is_about_to_expire ? queue.batches.end() : next;
 }
 
 bool Accumulator::backs_off(const ProducerBatch& batch, LeaderEpoch epoch, Instant now) const {
@@ -137,32 +153,31 @@ LOGQUAKE_HOT std::vector<BatchId> Accumulator::drain(BrokerId broker,
   for (std::size_t i = 0; i < led.size(); ++i) {
     const auto at = (start + i) % led.size();
     const auto found = queues_.find(led[at].partition);
-    if (found == queues_.end() || found->second.batches.empty() || found->second.is_muted) continue;
+    if (found == queues_.end() || found->second.is_muted) continue;
     auto& queue = found->second;
-    const auto next = next_in(queue);
-    auto& batch = batches_.at(*next);
-    if (backs_off(batch, led[at].epoch, now)) continue;
-    if (config_.client.library->expires_whole_partitions && !is_held(batch) &&
-        now - batch.created >= config_.delivery_timeout)
-      continue;
-    if (size + batch.bytes > config_.max_request_size && !drained.empty()) {
-      start = at;
-      return drained;
-    }
-    if (config_.enable_idempotence) {
-      if (!sequences_.may_send(batch, batches_)) continue;
-      if (!batch.has_sequence()) sequences_.assign(batch, batches_);
-    }
-    if (config_.compression != wire::Compression::none && !batch.was_sent() && !batch.is_piece)
-      ratios_.learn(batch.partition.topic, compressed(batch));
-    queue.batches.erase(next);
-    queue.is_muted = config_.max_in_flight == 1;
-    batch.is_full = true;
-    batch.is_on_the_wire = true;
-    batch.sent_to_epoch = led[at].epoch;
-    ++batch.attempts;
-    size += batch.bytes;
-    drained.push_back(batch.id);
+    do {
+      const auto next = sendable_in(queue, led[at].epoch, now);
+      if (next == queue.batches.end()) break;
+      auto& batch = batches_.at(*next);
+      if (size + batch.bytes > config_.max_request_size && !drained.empty()) {
+        start = at;
+        return drained;
+      }
+      if (config_.enable_idempotence) {
+        if (!sequences_.may_send(batch, batches_)) break;
+        if (!batch.has_sequence()) sequences_.assign(batch, batches_);
+      }
+      if (config_.compression != wire::Compression::none && !batch.was_sent() && !batch.is_piece)
+        ratios_.learn(batch.partition.topic, compressed(batch));
+      queue.batches.erase(next);
+      queue.is_muted = config_.max_in_flight == 1;
+      batch.is_full = true;
+      batch.is_on_the_wire = true;
+      batch.sent_to_epoch = led[at].epoch;
+      ++batch.attempts;
+      size += batch.bytes;
+      drained.push_back(batch.id);
+    } while (rebatches() && size < config_.batch_size);
   }
   start = (start + 1) % led.size();
   return drained;
@@ -199,8 +214,11 @@ AccumulatorEffects Accumulator::on_error(BatchId id, ErrorCode error, Offset log
   if (found == batches_.end()) return {};
   auto& batch = found->second;
   batch.is_on_the_wire = false;
-  batch.was_unanswered =
+  batch.was_unanswered |=
       error == ErrorCode::network_exception || error == ErrorCode::request_timed_out;
+  const auto& library = *config_.client.library;
+  if (library.retries_stale_leader_freely && error == ErrorCode::not_leader_or_follower)
+    ++batch.free_retries;
   queues_[batch.partition].is_muted = false;
   if (error == ErrorCode::duplicate_sequence_number) return on_success(id, no_offset, no_timestamp);
   AccumulatorEffects effects;
@@ -209,8 +227,10 @@ AccumulatorEffects Accumulator::on_error(BatchId id, ErrorCode error, Offset log
     split(batch);
     return effects;
   }
-  const bool has_time = is_held(batch) || (now - batch.created < config_.delivery_timeout &&
-                                           batch.attempts - 1 < config_.retries);
+  const bool retries_left = batch.attempts - batch.free_retries - 1 < config_.retries;
+  const bool has_time = is_held(batch) ||
+                        (library.expires_on_failure_only && config_.enable_idempotence) ||
+                        (now - batch.created < config_.delivery_timeout && retries_left);
   const bool may_retry = config_.enable_idempotence
                              ? has_time && sequences_.may_retry(batch, error, log_start_offset)
                              : has_time && is_retriable(error);
@@ -221,7 +241,6 @@ AccumulatorEffects Accumulator::on_error(BatchId id, ErrorCode error, Offset log
     settle();
     return effects;
   }
-  const bool retries_left = batch.attempts - 1 < config_.retries;
   if (config_.enable_idempotence) sequences_.on_failed(batch, error, retries_left);
   fail(batch, error,
        record_error.empty() ? format("{} record(s) for {}", batch.count(), batch.partition)
@@ -325,6 +344,7 @@ bool Accumulator::is_held(const ProducerBatch& batch) const {
 
 std::map<TopicPartition, Instant> Accumulator::expirable_partitions() const {
   std::map<TopicPartition, Instant> oldest;
+  if (config_.client.library->expires_on_failure_only) return oldest;
   for (const auto& [id, batch] : batches_) {
     auto& created = oldest.try_emplace(batch.partition, batch.created).first->second;
     created = std::min(created, batch.created);
@@ -336,7 +356,6 @@ std::map<TopicPartition, Instant> Accumulator::expirable_partitions() const {
 }
 
 AccumulatorEffects Accumulator::expire(Instant now) {
-  AccumulatorEffects effects;
   std::vector<BatchId> expired;
   const auto partitions = expirable_partitions();
   for (const auto& [id, batch] : batches_) {
@@ -346,6 +365,19 @@ AccumulatorEffects Accumulator::expire(Instant now) {
         config_.client.library->expires_whole_partitions ? oldest->second : batch.created;
     if (now - since >= config_.delivery_timeout) expired.push_back(id);
   }
+  return fail_expired(expired, now);
+}
+
+AccumulatorEffects Accumulator::expire_queued(const TopicPartition& partition, Instant now) {
+  std::vector<BatchId> expired;
+  for (const auto id : queues_[partition].batches) {
+    if (now - batches_.at(id).created >= config_.delivery_timeout) expired.push_back(id);
+  }
+  return fail_expired(expired, now);
+}
+
+AccumulatorEffects Accumulator::fail_expired(const std::vector<BatchId>& expired, Instant now) {
+  AccumulatorEffects effects;
   for (const auto id : expired) {
     const auto& batch = batches_.at(id);
     if (config_.enable_idempotence) {

@@ -63,7 +63,7 @@ class Accumulator {
   /// When the broker that leads `led` has something to be sent; nothing while there is nothing.
   std::optional<Instant> ready_at(const std::vector<LedPartition>& led, Instant now) const;
   /// Takes what goes into one request: at most one batch a partition, up to max.request.size
-  /// (K-PRD-12). The batches stay here until their fate is told.
+  /// (K-PRD-12). If the library rebatches, a partition can have several in a row. The batches stay here until their fate is told.
   std::vector<BatchId> drain(BrokerId broker, const std::vector<LedPartition>& led, Instant now);
   const ProducerBatch* find(BatchId batch) const;
 
@@ -74,6 +74,8 @@ class Accumulator {
                               const std::string& record_error = {});
   /// Gives up the batches whose delivery.timeout.ms is over (K-PRD-13).
   AccumulatorEffects expire(Instant now);
+  /// Does the same for the queued batches of one partition, whatever the library.
+  AccumulatorEffects expire_queued(const TopicPartition& partition, Instant now);
   /// When the next batch will expire.
   std::optional<Instant> next_expiry() const;
   /// Gives up everything: the producer was closed by force.
@@ -118,6 +120,11 @@ class Accumulator {
   std::int64_t compressed(const ProducerBatch& batch) const;
   /// Returns the batch of that queue that is to be sent next.
   std::deque<BatchId>::const_iterator next_in(const Queue& queue) const;
+  bool rebatches() const;
+  /// Returns the batch of that queue that can be sent now, or the queue's end.
+  std::deque<BatchId>::const_iterator sendable_in(const Queue& queue, LeaderEpoch epoch,
+                                                  Instant now) const;
+  AccumulatorEffects fail_expired(const std::vector<BatchId>& expired, Instant now);
   bool backs_off(const ProducerBatch& batch, LeaderEpoch epoch, Instant now) const;
   /// Whether the library keeps it beyond delivery.timeout.ms, because its fate is not known.
   bool is_held(const ProducerBatch& batch) const;

@@ -17,14 +17,30 @@ BrokerConnection::BrokerConnection(Shared& shared, const sim::Address& address)
                              .reconnect_backoff = {},
                              .reconnect_backoff_max = {}}) {}
 
-bool BrokerConnection::check_ready() {
+bool BrokerConnection::check_ready(bool has_timed_out) {
   if (shared_.states.state(index_) != ConnectionState::ready) return false;
   if (channel_.is_connected() && (!channel_.has_peer_closed() || loses_next_write())) return true;
   // After a reset, responses that had arrived can still be read.
   if (channel_.has_peer_closed()) channel_.close();
   disconnect({logquake::ErrorCode::connection_reset,
-              format("the connection to {} was lost", channel_.address())});
+              format("the connection to {} was lost", channel_.address())},
+             has_timed_out);
   return false;
+}
+
+Status BrokerConnection::send_unanswered(ProduceRequest request) {
+  if (loses_next_write()) {
+    channel_.close();
+    return {};
+  }
+  has_sent_unanswered_ = true;
+  if (shared_.config.library->buffers_unanswered_requests) {
+    buffered_.push_back(std::move(request));
+    return {};
+  }
+  auto sent = channel_.send_unanswered(std::move(request));
+  if (!sent) check_ready();
+  return sent;
 }
 
 bool BrokerConnection::loses_next_write() const {
@@ -77,10 +93,12 @@ Status BrokerConnection::shake_hands() {
   return {};
 }
 
-void BrokerConnection::disconnect(logquake::Error why) {
+void BrokerConnection::disconnect(logquake::Error why, bool has_timed_out) {
+  has_sent_unanswered_ = false;
+  buffered_.clear();
   last_failure_ = std::move(why);
   shared_.states.on_disconnected(index_, shared_.node.now());
-  shared_.on_disconnect();
+  shared_.on_disconnect(has_timed_out);
 }
 
 }  // namespace logquake::kafka

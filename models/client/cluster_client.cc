@@ -22,11 +22,19 @@ ClusterClient::ClusterClient(sim::Node& node, const ClientConfig& config)
       random_(node.random().split("cluster-client/" + config.client_id)),
       shared_{node, config_, ConnectionStates(config, random_.split("connections")),
               sim::Signal(node, "a connection"),
-              [this] {
-                if (config_.library->refreshes_metadata_on_disconnect) request_refresh();
-              }},
+              [this](bool has_timed_out) { on_disconnect(has_timed_out); }},
       wanted_signal_(node, "a request for metadata"),
       refreshed_(node, "metadata") {}
+
+void ClusterClient::on_disconnect(bool has_timed_out) {
+  const auto& library = *config_.library;
+  if (has_timed_out ? !library.refresh_after_timeout : !library.refreshes_metadata_on_disconnect)
+    return;
+  if (has_timed_out && *library.refresh_after_timeout > Duration::zero())
+    earliest_refresh_ =
+        node_.now() + random_.between(Duration::zero(), *library.refresh_after_timeout);
+  request_refresh();
+}
 
 BrokerConnection& ClusterClient::connection(const sim::Address& address, Use use) {
   auto& slot = connections_.of(address, use);
@@ -40,7 +48,8 @@ BrokerConnection* ClusterClient::connection(BrokerId broker) {
 }
 
 BrokerConnection& ClusterClient::coordinator(const sim::Address& address) {
-  return connection(address, Use::coordinator);
+  return connection(address,
+                    config_.library->has_coordinator_connection ? Use::coordinator : Use::broker);
 }
 
 void ClusterClient::hear_of(const TopicPartition& partition, LeaderEpoch epoch) {
@@ -92,11 +101,17 @@ BrokerConnection* ClusterClient::least_loaded_of(
 
 // If all are backing off, it returns the one that may connect first. Source: K-NET-4, K-CON-14.
 BrokerConnection& ClusterClient::least_loaded() {
+  using BrokerChoice = LibraryBehaviour::BrokerChoice;
+  const auto choice = config_.library->broker_choice;
   while (true) {
     const bool is_overdue = config_.rebootstraps && seeks_metadata_since_ &&
                             node_.now() - *seeks_metadata_since_ > config_.rebootstrap_trigger;
     auto all = candidates(is_overdue || metadata_.brokers().empty());
-    if (!config_.library->asks_least_loaded_broker) return *all.front();
+    if (choice == BrokerChoice::idle_or_any) {
+      const auto idle = std::ranges::find_if(all, &BrokerConnection::is_idle);
+      if (idle != all.end()) return **idle;
+    }
+    if (choice != BrokerChoice::least_loaded) return *all.front();
     if (config_.rebootstraps && least_loaded_of(all) == nullptr) all = candidates(true);
     auto* best = least_loaded_of(all);
     if (best == nullptr)
@@ -113,6 +128,7 @@ Outcome<> ClusterClient::refresh() {
     return last_refresh_;
   }
   is_refreshing_ = true;
+  if (node_.now() < earliest_refresh_) node_.sleep_for(earliest_refresh_ - node_.now());
   is_requested_ = false;
   if (!seeks_metadata_since_) seeks_metadata_since_ = node_.now();
   MetadataRequest request{std::vector<MetadataRequestTopic>{}, allows_auto_create_};

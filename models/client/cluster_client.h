@@ -97,6 +97,7 @@ class ClusterClient {
   enum class Use : std::uint8_t { bootstrap, broker, coordinator };
 
   BrokerConnection& connection(const sim::Address& address, Use use);
+  void on_disconnect(bool has_timed_out);
   BrokerConnection& least_loaded();
   std::vector<BrokerConnection*> candidates(bool bootstraps);
   BrokerConnection* least_loaded_of(const std::vector<BrokerConnection*>& connections) const;
@@ -116,6 +117,7 @@ class ClusterClient {
   bool is_requested_ = true;
   bool is_refreshing_ = false;
   Instant refreshed_at_{};
+  Instant earliest_refresh_ = Instant::min();
   std::int64_t refreshes_ = 0;
   Outcome<> last_refresh_;
   sim::Signal wanted_signal_;

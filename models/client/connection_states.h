@@ -26,6 +26,9 @@ class ConnectionStates {
   State state(Index index) const { return entries_[index].state; }
   /// Returns the end of the connection's back-off.
   Instant next_attempt(Index index) const { return entries_[index].next_attempt; }
+  bool is_idle(Index index) const {
+    return state(index) == State::ready && entries_[index].requests == 0;
+  }
   bool can_connect(Index index, Instant now) const;
 
   /// Returns how long this attempt may take. That time doubles with each attempt that fails.

@@ -204,8 +204,12 @@ Outcome<std::vector<ConsumerRecord>> ConsumerCore::poll(Duration timeout) {
     }
     if (positions_.has_records()) break;
     if (std::exchange(has_news_, false)) wake();  // its partitions were given up meanwhile
-    const auto left = deadline - node_.now();
+    auto left = deadline - node_.now();
     if (left <= Duration::zero()) break;
+    if (config_.client.library->has_free_commit_timer && config_.enable_auto_commit && can_commit) {
+      commit_automatically();
+      left = std::min(left, std::max<Duration>(next_auto_commit_ - node_.now(), 1ms));
+    }
     // Time spent inside poll() does not count against max.poll.interval.ms.
     changed_.wait(heartbeat_ ? std::min(left, config_.max_poll_interval / 2) : left);
   }
@@ -257,6 +261,9 @@ Outcome<> ConsumerCore::commit_async(const std::optional<Offsets>& offsets,
                                      CommitCallback callback) {
   if (!group_) return Error{ErrorCode::invalid_group_id, no_group_id};
   to_commit_.reset();  // it is older
+  // A workload commits in the place of a timer that would fire while its handler runs.
+  if (config_.client.library->has_free_commit_timer)
+    next_auto_commit_ = node_.now() + config_.auto_commit_interval;
   async_commits_.push_back({offsets.value_or(positions_.consumed()), std::move(callback), {}});
   commit_wanted_.notify_all();
   return {};

@@ -97,9 +97,7 @@ void ConsumerCore::prepare_leave() {
 
 // As Java: for at most the rebalance timeout, and the rebalance goes on whatever came of it.
 void ConsumerCore::commit_before_revocation() {
-  if (!config_.enable_auto_commit || group_->generation() == no_generation ||
-      config_.client.library->rejoins_after_failed_commit)
-    return;
+  if (!config_.enable_auto_commit || group_->generation() == no_generation) return;
   const auto timeout = std::min(config_.max_poll_interval, config_.client.default_api_timeout);
   // Java sends its commits in order, so an older asynchronous one never overwrites this one.
   await_async_commits(timeout);

@@ -15,6 +15,7 @@ namespace logquake::kafka {
 namespace {
 
 using Liveness = LibraryBehaviour::Liveness;
+using OnUnknownMember = LibraryBehaviour::OnUnknownMember;
 
 // The coordinator has moved, or cannot be reached: look for it again.
 bool concerns_coordinator(ErrorCode error) {
@@ -232,6 +233,25 @@ void GroupMembership::count_heartbeat_failure() {
   }
 }
 
+// The back-off is that of KafkaJS's retrier, which begins at 300 ms and doubles.
+void GroupMembership::back_off_or_restart(ErrorCode error) {
+  if (error == ErrorCode::not_coordinator) {
+    forget_coordinator();
+    is_rejoin_wanted_ = true;
+    return changed_.notify_all();
+  }
+  const auto failures = ++heartbeat_failures_;
+  // The fetchers must end first, and one of a broker without partitions sleeps for up to 5 s.
+  node_.sleep_for(300ms * (1 << std::min(failures - 1, 5)) +
+                  node_.random().between(Duration::zero(), Duration(5s)));
+  if (phase_ != Phase::stable ||
+      failures <= cluster_.config().library->tolerated_heartbeat_failures)
+    return;
+  heartbeat_failures_ = 0;
+  forget_coordinator();
+  lose(true);
+}
+
 void GroupMembership::keep_alive() {
   const auto liveness = cluster_.config().library->liveness;
   if (liveness == Liveness::polling && node_.now() - last_poll_ > options_.max_poll_interval) {
@@ -259,6 +279,11 @@ void GroupMembership::keep_alive() {
       node_.now() - last_alive_ > options_.session_timeout)
     forget_coordinator();
   if (knows_coordinator()) return heartbeat();
+  if (cluster_.config().library->keeps_coordinator) {
+    is_rejoin_wanted_ = true;
+    changed_.wait();
+    return;
+  }
   // Java's heartbeat thread sleeps after it has begun to look, while poll() goes on returning records.
   if (find_coordinator()) {
     last_alive_ = node_.now();
@@ -279,7 +304,8 @@ void GroupMembership::heartbeat() {
       timeout);
   if (is_closed_ || phase_ != Phase::stable || generation != generation_) return;  // an old answer
   const auto error = answer ? answer->error_code : client_error(answer.error()).code;
-  if (error == ErrorCode::unknown_member_id && library.rejoins_with_unknown_id) {
+  if (error == ErrorCode::unknown_member_id &&
+      library.on_unknown_member == OnUnknownMember::commit_and_rejoin) {
     is_rejoin_wanted_ = true;
     return changed_.notify_all();
   }
@@ -296,13 +322,14 @@ void GroupMembership::heartbeat() {
     case ErrorCode::illegal_generation:
       return lose(false);
     case ErrorCode::unknown_member_id:
-      return lose(true);
+      return lose(library.on_unknown_member == OnUnknownMember::join_as_new);
     case ErrorCode::fenced_instance_id:
       lose(true);
       return fail(error, "heartbeat of");
     default:
       break;
   }
+  if (library.keeps_coordinator) return back_off_or_restart(error);
   const bool tries_again = !answer && heartbeat_failures_ < library.tolerated_heartbeat_failures;
   if (concerns_coordinator(error) && !tries_again) forget_coordinator();
   if (tries_again) last_heartbeat_ -= options_.heartbeat_interval;
@@ -326,6 +353,9 @@ void GroupMembership::leave(Duration timeout) {
 
 Outcome<> GroupMembership::commit(const Offsets& offsets, bool as_member, Duration timeout) {
   if (offsets.empty()) return {};
+  const bool keeps_coordinator = as_member && cluster_.config().library->keeps_coordinator;
+  if (keeps_coordinator && !knows_coordinator())
+    return kafka::Error{ErrorCode::not_coordinator, "The member must join its group again"};
   const auto deadline = deadline_after(node_.now(), timeout);
   const auto number = ++commits_;
   const auto generation = generation_;
@@ -336,6 +366,7 @@ Outcome<> GroupMembership::commit(const Offsets& offsets, bool as_member, Durati
   };
   while (true) {
     auto result = find_coordinator();
+    const auto asked = coordinator_;
     // Java seeks it once for all who wait, and serves them in their order.
     const bool is_late = number != commits_ || (as_member && generation != generation_);
     if (is_late && is_asynchronous) return overtaken();
@@ -355,8 +386,9 @@ Outcome<> GroupMembership::commit(const Offsets& offsets, bool as_member, Durati
       }
     }
     if (!result && !is_retriable(error)) node_.probe(commit_refused);
-    if (!result && as_member && cluster_.config().library->rejoins_after_failed_commit) {
-      is_rejoin_wanted_ = true;
+    if (keeps_coordinator && is_retriable(error)) {
+      coordinator_ = asked;
+      back_off_or_restart(error);
       return result;
     }
     if (result || !is_retriable(error) || node_.now() + cluster_.config().retry_backoff > deadline)

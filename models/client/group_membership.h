@@ -102,6 +102,7 @@ class GroupMembership {
   void pause_after_failed_join();
   void keep_alive();
   void count_heartbeat_failure();
+  void back_off_or_restart(ErrorCode error);
   void heartbeat();
   void lose(bool forgets_member_id);
   void fail(ErrorCode error, const std::string& deed);

@@ -7,7 +7,9 @@
 namespace logquake::kafka {
 namespace {
 
+using BrokerChoice = LibraryBehaviour::BrokerChoice;
 using Liveness = LibraryBehaviour::Liveness;
+using OnUnknownMember = LibraryBehaviour::OnUnknownMember;
 
 constexpr LibraryBehaviour library_behaviours[] = {
     {.name = "java-3",
@@ -18,25 +20,54 @@ constexpr LibraryBehaviour library_behaviours[] = {
      .is_java = true,
      .skips_backoff_for_new_leader = true,
      .resets_by_duration = true},
+    // rdkafka_broker.c and rd_kafka_handle_Produce_error().
     {.name = "librdkafka",
+     .refresh_after_timeout = 1s,
+     .retries_stale_leader_freely = true,
+     .rebatches_retries = true,
      .retries_in_order = true,
      .ends_requests_at_expiry = true,
-     .commits_unread_partitions = false},
+     .commits_unread_partitions = false,
+     .has_free_commit_timer = true,
+     .commits_last_poll_at_close = false},
+    // client_async.py. docs/real-bugs.md has the bug of acks=0.
     {.name = "kafka-python"},
-    {.name = "kafka-python-2.0", .asks_api_versions = false},
-    {.name = "aiokafka", .retries_in_order = true},
+    {.name = "kafka-python-2.1",
+     .broker_choice = BrokerChoice::idle_or_any,
+     .buffers_unanswered_requests = true},
+    {.name = "kafka-python-2.0.4",
+     .asks_api_versions = false,
+     .broker_choice = BrokerChoice::idle_or_any,
+     .buffers_unanswered_requests = true},
+    {.name = "kafka-python-2.0",
+     .asks_api_versions = false,
+     .broker_choice = BrokerChoice::idle_or_any},
+    // client.py, producer/sender.py and consumer/group_coordinator.py.
+    {.name = "aiokafka",
+     .broker_choice = BrokerChoice::any,
+     .counts_failed_connects = true,
+     .awaits_metadata_after_error = true,
+     .retries_in_order = true,
+     .expires_on_failure_only = true,
+     .has_free_commit_timer = true},
     // async_producer.go and consumer_group_session.go.
     {.name = "sarama",
+     .broker_choice = BrokerChoice::any,
+     .has_coordinator_connection = false,
      .counts_failed_connects = true,
+     .counts_broken_connections = true,
+     .awaits_metadata_after_error = true,
      .retries_in_order = true,
      .liveness = Liveness::heartbeats,
      .commits_unread_partitions = false,
      .has_free_commit_timer = true,
+     .rejoins_after_failed_handler = true,
      .tolerated_heartbeat_failures = 3,
-     .rejoins_with_unknown_id = true},
+     .on_unknown_member = OnUnknownMember::commit_and_rejoin},
     // writer.go, transport.go and consumergroup.go.
     {.name = "kafka-go",
      .refreshes_metadata_on_disconnect = false,
+     .refresh_after_timeout = std::nullopt,
      .misses_closed_connections = true,
      .counts_failed_connects = true,
      .closes_batches_after_linger = true,
@@ -45,30 +76,33 @@ constexpr LibraryBehaviour library_behaviours[] = {
      .commits_unread_partitions = false,
      .may_repeat_after_rebalance = true,
      .tolerated_heartbeat_failures = 0,
-     .rejoins_with_unknown_id = true,
+     .on_unknown_member = OnUnknownMember::commit_and_rejoin,
      .pause_after_failed_join = 5s},
-    // config.go and sink.go.
+    // config.go, sink.go and consumer_group.go.
     {.name = "franz-go",
      .refreshes_metadata_on_disconnect = false,
      .metadata_min_age = 5s,
-     .asks_least_loaded_broker = false,
+     .broker_choice = BrokerChoice::any,
+     .awaits_metadata_after_error = true,
      .retries_in_order = true,
      .expires_whole_partitions = true,
      .liveness = Liveness::heartbeats,
      .commits_unread_partitions = false,
      .has_free_commit_timer = true,
-     .rejoins_with_unknown_id = true},
+     .commits_last_poll_at_close = false,
+     .on_unknown_member = OnUnknownMember::lose_and_rejoin},
     // producer/sendMessages.js and consumer/runner.js.
     {.name = "kafkajs",
      .asks_api_versions = false,
      .refreshes_metadata_on_disconnect = false,
+     .refresh_after_timeout = std::nullopt,
      .counts_failed_connects = true,
      .closes_batches_after_linger = true,
      .retries_independently = true,
      .liveness = Liveness::heartbeats_between_records,
      .commits_unread_partitions = false,
-     .tolerated_heartbeat_failures = 0,
-     .rejoins_after_failed_commit = true,
+     .tolerated_heartbeat_failures = 5,
+     .keeps_coordinator = true,
      .pause_after_failed_join = 300ms}};
 
 }  // namespace

@@ -28,7 +28,8 @@ struct ProducerBatch {
   Instant not_before{};       // a retry waits until then
   LeaderEpoch sent_to_epoch = no_leader_epoch;
   bool is_on_the_wire = false;
-  bool was_unanswered = false;  // its last attempt
+  bool was_unanswered = false;    // in any attempt
+  std::int32_t free_retries = 0;  // attempts that do not count against `retries`
 
   // Idempotence; absent until it is sent for the first time (K-PRD-21).
   ProducerId producer_id = no_producer_id;

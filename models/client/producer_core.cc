@@ -266,8 +266,17 @@ void ProducerCore::keep_metadata() {
     }
     (void)cluster_.refresh();  // what failed is asked for again
     add_links();
+    for (auto& [broker, link] : links_) link->awaits_metadata = false;
+    if (config_.client.library->expires_on_failure_only) expire_leaderless_batches();
     wake_links();
     cluster_.pause_after_refresh();
+  }
+}
+
+void ProducerCore::expire_leaderless_batches() {
+  for (const auto& partition : accumulator_.waiting()) {
+    if (!cluster_.metadata().leader(partition))
+      apply(accumulator_.expire_queued(partition, node_.now()), ErrorCode::request_timed_out);
   }
 }
 

@@ -65,6 +65,7 @@ class ProducerCore : public std::enable_shared_from_this<ProducerCore> {
     sim::Signal work;
     sim::Signal answers;
     bool leads_nothing = false;  // when its sender last looked
+    bool awaits_metadata = false;
   };
   /// Defects; right as they stand.
   struct Mistakes {
@@ -94,6 +95,10 @@ class ProducerCore : public std::enable_shared_from_this<ProducerCore> {
   void transmit(Link& link, BrokerConnection& connection, const std::vector<BatchId>& batches);
   void on_response(const InFlight& request, const ProduceResponse& response);
   void on_broken(const InFlight& request, ErrorCode error);
+  /// Counts a failed attempt for the batches that wait for that broker.
+  void charge_waiting_batches(const Link& link);
+  void hold_until_refresh(Link& link) const;
+  void expire_leaderless_batches();
   void apply(const AccumulatorEffects& effects, ErrorCode error);
   void finish(const SendDone& done);
   void add_links();

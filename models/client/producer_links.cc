@@ -11,6 +11,17 @@
 #include "sim/base/hot.h"
 
 namespace logquake::kafka {
+namespace {
+
+bool asks_for_metadata(const ProduceResponse& response) {
+  return std::ranges::any_of(response.responses, [](const auto& topic) {
+    return std::ranges::any_of(topic.partition_responses, [](const auto& each) {
+      return refreshes_metadata(each.error_code);
+    });
+  });
+}
+
+}  // namespace
 
 void ProducerCore::add_links() {
   if (is_closed_) return;
@@ -57,7 +68,7 @@ void ProducerCore::send_to(Link& link) {
     link.leads_nothing = led.empty();
     const auto ready = accumulator_.ready_at(led, node_.now());
     if (!ready || static_cast<std::int32_t>(link.in_flight.size()) >= config_.max_in_flight ||
-        accumulator_.needs_identity()) {
+        accumulator_.needs_identity() || link.awaits_metadata) {
       link.work.wait();
       continue;
     }
@@ -69,11 +80,8 @@ void ProducerCore::send_to(Link& link) {
     const bool was_connected = connection && connection->check_ready();
     if (!connection || !connection->connect()) {
       cluster_.request_refresh();
-      if (config_.client.library->counts_failed_connects) {
-        for (const auto id : accumulator_.drain(link.broker, led_by(link.broker), node_.now()))
-          apply(accumulator_.on_error(id, ErrorCode::network_exception, no_offset, node_.now()),
-                ErrorCode::network_exception);
-      }
+      if (config_.client.library->counts_failed_connects) charge_waiting_batches(link);
+      hold_until_refresh(link);
       const auto retry_at =
           connection ? connection->next_attempt() : node_.now() + config_.client.retry_backoff;
       link.work.wait(std::max(retry_at - node_.now(), Duration(1)));
@@ -90,14 +98,31 @@ void ProducerCore::send_to(Link& link) {
   }
 }
 
+void ProducerCore::charge_waiting_batches(const Link& link) {
+  for (const auto id : accumulator_.drain(link.broker, led_by(link.broker), node_.now()))
+    apply(accumulator_.on_error(id, ErrorCode::network_exception, no_offset, node_.now()),
+          ErrorCode::network_exception);
+}
+
+void ProducerCore::hold_until_refresh(Link& link) const {
+  if (config_.client.library->awaits_metadata_after_error && cluster_.wants_refresh())
+    link.awaits_metadata = true;
+}
+
 ProduceRequest ProducerCore::request_of(const std::vector<BatchId>& batches) const {
   ProduceRequest request;
   request.acks = config_.acks;
   request.transactional_id = config_.transactional_id;
   request.timeout_ms =
       milliseconds(config_.replication_timeout.value_or(config_.client.request_timeout));
-  for (const auto id : batches) {
-    const auto& batch = *accumulator_.find(id);
+  for (auto next = batches.begin(); next != batches.end();) {
+    const auto& batch = *accumulator_.find(*next++);
+    std::vector<Record> rebatched;
+    for (; next != batches.end() && accumulator_.find(*next)->partition == batch.partition;
+         ++next) {
+      if (rebatched.empty()) rebatched = batch.records;
+      rebatched.append_range(accumulator_.find(*next)->records);
+    }
     wire::BatchHeader header;
     header.compression = config_.compression;
     header.is_transactional = transactions_ != nullptr;
@@ -108,7 +133,8 @@ ProduceRequest ProducerCore::request_of(const std::vector<BatchId>& batches) con
       request.topic_data.emplace_back().name = batch.partition.topic;
     }
     request.topic_data.back().partition_data.push_back(
-        {batch.partition.partition, RecordData(wire::encode_records(header, batch.records))});
+        {batch.partition.partition,
+         RecordData(wire::encode_records(header, rebatched.empty() ? batch.records : rebatched))});
   }
   return request;
 }
@@ -160,7 +186,9 @@ void ProducerCore::receive_from(Link& link) {
       on_response(request, *response);
     } else {
       on_broken(request, client_error(response.error()).code);
+      if (library.counts_broken_connections) charge_waiting_batches(link);
     }
+    if (!response || asks_for_metadata(*response)) hold_until_refresh(link);
     if (library.expires_whole_partitions || library.ends_requests_at_expiry)
       lifecycle_.notify_all();
     link.work.notify_all();
@@ -168,6 +196,8 @@ void ProducerCore::receive_from(Link& link) {
 }
 
 void ProducerCore::on_response(const InFlight& request, const ProduceResponse& response) {
+  const ProducePartitionResult* previous = nullptr;
+  Offset next_offset = no_offset;  // Rebatched batches follow one another in the log.
   for (const auto id : request.batches) {
     const auto* batch = accumulator_.find(id);
     if (!batch) continue;  // expired meanwhile
@@ -181,8 +211,10 @@ void ProducerCore::on_response(const InFlight& request, const ProduceResponse& r
     if (!result) {
       on_broken({{}, {id}, {}}, ErrorCode::unknown_server_error);
     } else if (result->error_code == ErrorCode::none) {
-      apply(accumulator_.on_success(id, result->base_offset, result->log_append_time),
-            ErrorCode::none);
+      const auto offset =
+          std::exchange(previous, result) == result ? next_offset : result->base_offset;
+      next_offset = offset + batch->count();
+      apply(accumulator_.on_success(id, offset, result->log_append_time), ErrorCode::none);
     } else {
       if (result->error_code == ErrorCode::duplicate_sequence_number) {
         node_.probe(duplicate_acknowledged);

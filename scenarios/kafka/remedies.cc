@@ -196,15 +196,18 @@ class KafkaRemedies {
   void commit_after_processing() {
     for (const auto& consumer : clients("consumer")) {
       const auto& own = consumer.levels.back().section;
-      if (own.key("in_background") == "true") {
+      const auto library = consumer.library();
+      const bool commits_received =
+          library.auto_commit == config::ClientLibrary::AutoCommit::received;
+      const bool is_in_background = own.key("in_background") == "true";
+      if (is_in_background || (own.key("fails_every", "0") != "0" && !commits_received)) {
         auto& remedy = next_with_code_change(Phrase(
             "This needs a change of your code: finish processing a poll's records, then call "
             "commitSync()."));
         consumer.set(remedy, "enable.auto.commit", "false");
         own.set_key(remedy, "commits_after_each_poll", "true");
-        own.set_key(remedy, "in_background", "false");
-      } else if (const auto library = consumer.library();
-                 library.auto_commit == config::ClientLibrary::AutoCommit::received) {
+        if (is_in_background) own.set_key(remedy, "in_background", "false");
+      } else if (commits_received) {
         consumer.set(
             next_with_code_change(
                 library.name == "kafka-go"

@@ -157,8 +157,9 @@ std::vector<Shrinkable> shrinkable_keys() {
 }
 
 std::vector<sim::FactShape> operations_facts() {
-  using WorkloadFacts = sim::FactList<OperatorActed, RecordProcessed, PartitionRead, ChangeAnswered,
-                                      CommandRan, BatchAcknowledgedOutside, ChangeAnsweredOutside>;
+  using WorkloadFacts =
+      sim::FactList<OperatorActed, RecordProcessed, HandlerFailed, PartitionRead, ChangeAnswered,
+                    CommandRan, BatchAcknowledgedOutside, ChangeAnsweredOutside>;
   auto facts = sim::shapes_of<WorkloadFacts>();
   for (auto& fact : zookeeper_facts()) {
     if (fact.kind.starts_with("zookeeper."))

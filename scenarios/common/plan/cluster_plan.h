@@ -78,6 +78,14 @@ struct ConsumeWorkload {
   std::optional<Duration> commits_received{};
   /// `commits_after_each_poll` waits until all records of a fetch are processed.
   bool commits_whole_fetches = false;
+  /// The handler throws once in this many calls. Zero means never.
+  std::int64_t fails_every = 0;
+  enum class AfterFailure : std::uint8_t {
+    retry,            // The library delivers the record again.
+    close,            // The application closes its consumer, and starts a new one.
+    commit_and_close  // The library also commits all records of the last poll when it is closed.
+  };
+  AfterFailure after_failure = AfterFailure::close;
   std::optional<RealLibrary> real{};
 };
 

@@ -11,19 +11,23 @@
 namespace logquake::scenario {
 namespace {
 
+constexpr std::string_view kafkajs_differences =
+    "reordering, also with idempotence, and failed sends, duplicates and stalls after a broker's "
+    "failure";
+
 /// The libraries that conformance/libraries runs, and where their models differ from them.
 constexpr std::pair<std::string_view, std::string_view> compared_libraries[] = {
     {"java", ""},
     {"spring", ""},
-    {"librdkafka", "the duplicates of retries, and timeouts in transactions"},
-    {"confluent-kafka", "the duplicates of retries, and timeouts in transactions"},
-    {"kafka-python", "losses with acks=0, and clients that never recover from an error"},
-    {"aiokafka", "losses with acks=0"},
-    {"sarama", "the length of stalls, and transactions"},
-    {"kafka-go", "losses with acks=0, and duplicates after a rebalance"},
-    {"franz-go", "losses with acks=0, the length of stalls, and duplicates after a rebalance"},
-    {"kafkajs", "stalls, failed sends and duplicates after a broker's failure"},
-    {"nestjs", "stalls, failed sends and duplicates after a broker's failure"}};
+    {"librdkafka", "the number of duplicates, and timeouts in transactions"},
+    {"confluent-kafka", "the number of duplicates, and timeouts in transactions"},
+    {"kafka-python", "the number of duplicates, and clients that never recover from an error"},
+    {"aiokafka", "the numbers of lost, failed and duplicated records, and the length of stalls"},
+    {"sarama", "duplicates after a crash or a coordinator's failure"},
+    {"kafka-go", "losses and reordering with acks=0, duplicates, and the length of stalls"},
+    {"franz-go", "failed sends, duplicates after a rebalance, and the length of stalls"},
+    {"kafkajs", kafkajs_differences},
+    {"nestjs", kafkajs_differences}};
 
 /// Gives librdkafka's timeouts the names of the model. Its request.timeout.ms is enforced only by
 /// the broker, and the client waits for socket.timeout.ms (CONFIGURATION.md).
@@ -117,7 +121,9 @@ kafka::Config read_producer(TableReader& parameters, const ClusterSettings& clus
     // Other libraries adjust their defaults. sarama wants them written, and refuses to start otherwise.
     if (own.chosen.name != "sarama") defaults.erase("acks");
     defaults.erase("enable.idempotence");
-    defaults.erase("max.in.flight.requests.per.connection");
+    std::erase_if(defaults, [](const auto& each) {
+      return each.first == "max.in.flight.requests.per.connection" && each.second != "1";
+    });
   }
   const auto check = [&own](PropertiesText text, const kafka::Config& usual) {
     translate_settings(own, text);

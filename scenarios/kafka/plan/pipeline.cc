@@ -43,8 +43,11 @@ Link group_link(const ConsumerGroupPlan& group, const std::string& java) {
   }
   const bool commits = !workload.to.empty() || workload.commits_after_each_poll ||
                        client_value(workload.config, "enable.auto.commit", "") != "false";
+  const bool commits_unprocessed =
+      workload.commits_received ||
+      workload.after_failure == ConsumeWorkload::AfterFailure::commit_and_close;
   link.consumption = {
-      .commits_early = workload.commits_received          ? causes::auto_commit
+      .commits_early = commits_unprocessed                ? causes::auto_commit
                        : !workload.in_background          ? causes::none
                        : workload.commits_after_each_poll ? causes::early_commit
                                                           : causes::auto_commit,

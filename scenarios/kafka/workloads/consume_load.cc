@@ -1,6 +1,7 @@
 #include <string>
 #include <utility>
 
+#include "models/client/library_behaviour.h"
 #include "models/client/topic_pattern.h"
 #include "scenarios/common/key_choices.h"
 #include "scenarios/common/limits.h"
@@ -33,6 +34,8 @@ std::vector<KeyChoice> consume_keys() {
       boolean_key("in_background", usual.in_background,
                   "whether a separate thread processes the records: the consumer keeps polling "
                   "and may commit unprocessed records"),
+      number_key("fails_every", 0, most_rounds, "0",
+                 "the handler throws once in this many records; 0: never. It needs `per_record`"),
       duration_key("stay", usual.stay,
                    "how long a member stays before a new one replaces it; 0: forever"),
       boolean_key("awaited", true,
@@ -83,6 +86,25 @@ void apply_commit_behaviour(TableReader& parameters, const ClientProfile& profil
   if (consumer->auto_commit_interval == Duration::zero())
     workload.config.erase("auto.commit.interval.ms");
   if (!parameters.has("processing")) workload.processing = 20ms;  // chosen: a database write
+}
+
+void read_failures(TableReader& parameters, const ClientProfile& profile,
+                   ConsumeWorkload& workload) {
+  using enum ConsumeWorkload::AfterFailure;
+  workload.fails_every = parameters.integer("fails_every", 0, 0, most_rounds);
+  if (workload.fails_every == 0) return;
+  if (workload.fails_every == 1)
+    parameters.fail("fails_every", "expected 0, or 2 or more; with 1 no record is ever processed");
+  if (!workload.per_record || workload.in_background || !workload.to.empty())
+    parameters.fail("fails_every", "expected `per_record`, and neither `in_background` nor `to`");
+  const auto consumer = kafka::parse_consumer_config(workload.config);
+  if (!consumer) return;
+  const bool commits_last_poll =
+      workload.commits_received ||
+      (consumer->enable_auto_commit && consumer->client.library->commits_last_poll_at_close);
+  workload.after_failure = profile.chosen.retries_failed_handler ? retry
+                           : commits_last_poll                   ? commit_and_close
+                                                                 : close;
 }
 
 void read_copying(TableReader& parameters, const ClusterSettings& cluster,
@@ -168,6 +190,7 @@ void read_group(TableReader& parameters, KafkaPlan& plan, DatabaseUsers&) {
   }
   read_copying(parameters, plan.cluster, profile, workload);
   apply_commit_behaviour(parameters, profile, properties, workload);
+  read_failures(parameters, profile, workload);
   workload.real = read_real_library(parameters, profile);
   if (const auto why = why_never_real(workload); workload.real && !why.empty())
     parameters.fail("runtime", why);

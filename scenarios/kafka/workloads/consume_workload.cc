@@ -1,5 +1,6 @@
 #include "scenarios/kafka/workloads/consume_workload.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "scenarios/common/client_inbox.h"
@@ -17,6 +18,7 @@ Duration drawn_stay(Duration stay, sim::Random& random) {
 }
 
 using PolledRecords = std::vector<kafka::ConsumerRecord>;
+using AfterFailure = ConsumeWorkload::AfterFailure;
 using Backlog = sim::Channel<PolledRecords>;
 
 constexpr std::size_t most_waiting = 10'000;  // polls; chosen: more than any scenario lets pile up
@@ -54,6 +56,39 @@ void work_beside_commits(sim::Node& node, const ConsumeWorkload& workload,
     node.record(RecordProcessed{workload.config.at("group.id"), each.partition, each.offset});
   }
 }
+
+/// Counts the handler's calls, and lets one in `fails_every` throw.
+class FailingHandler {
+ public:
+  FailingHandler(sim::Node& node, const ConsumeWorkload& workload)
+      : node_(node), workload_(workload) {}
+
+  /// If the handler throws at one of the records, this processes those before it and returns true.
+  bool throws_in(const PolledRecords& records, WorkloadConsumer& consumer) {
+    if (workload_.fails_every == 0) return false;
+    const auto successes = workload_.fails_every - 1 - calls_ % workload_.fails_every;
+    calls_ += std::min<std::int64_t>(successes + 1, std::ssize(records));
+    if (successes >= std::ssize(records)) return false;
+
+    const auto failed = records.begin() + successes;
+    work_on(node_, workload_, {records.begin(), failed});
+    node_.sleep_for(workload_.processing);
+    node_.record(HandlerFailed{consumer.group(), failed->partition, failed->offset});
+
+    auto next = workload_.after_failure == AfterFailure::retry   ? failed
+                : workload_.after_failure == AfterFailure::close ? records.begin()
+                                                                 : records.end();
+    kafka::Offsets unconsumed;
+    for (; next != records.end(); ++next) unconsumed.insert({next->partition, {next->offset}});
+    consumer.on_handler_failure(unconsumed);
+    return true;
+  }
+
+ private:
+  sim::Node& node_;
+  const ConsumeWorkload& workload_;
+  std::int64_t calls_ = 0;
+};
 
 /// Consume-transform-produce: at least once, or exactly once with a transactional.id (K-INV-56).
 class Copier {
@@ -179,6 +214,7 @@ sim::Program consume_client(ConsumeWorkload workload, std::shared_ptr<Progress> 
                                         Duration::zero(), workload.commits_received.value_or(0s));
     auto stays = node.random().split("stay");
     auto leaves_at = node.now() + drawn_stay(workload.stay, stays);
+    FailingHandler handler(node, workload);
     const auto process = [&](PolledRecords& records) {
       const bool takes_time = workload.processing > Duration::zero();
       auto* model = consumer->model();
@@ -186,6 +222,13 @@ sim::Program consume_client(ConsumeWorkload workload, std::shared_ptr<Progress> 
                                    records.size() == 1 &&
                                    consumer->has_more_of_fetch(records.front());
       if (takes_time || copier) progress->is_processing = true;
+      if (handler.throws_in(records, *consumer)) {
+        progress->is_processing = false;
+        if (workload.after_failure == AfterFailure::retry) return;
+        consumer->close();
+        consumer = join();
+        return;
+      }
       if (copier) {
         copier->copy(*consumer, records);
       } else if (takes_time && backlog) {

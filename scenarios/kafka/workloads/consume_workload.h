@@ -29,6 +29,18 @@ struct RecordProcessed {
   }
 };
 
+struct HandlerFailed {
+  static constexpr std::string_view kind = "workload.handler-failed";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string group{};
+  kafka::TopicPartition partition{};
+  kafka::Offset offset{};
+  LOGQUAKE_FIELDS(group, partition, offset);
+  std::string sentence() const {
+    return format("the handler of group {} throws at offset {} of {}", group, offset, partition);
+  }
+};
+
 /// Polls until its node dies; counts the records it was given.
 sim::Program consume_client(ConsumeWorkload workload, std::shared_ptr<Progress> progress);
 

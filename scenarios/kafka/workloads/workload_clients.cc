@@ -15,9 +15,8 @@ class ModelledConsumer : public WorkloadConsumer {
  public:
   ModelledConsumer(sim::Node& node, kafka::Consumer consumer, const kafka::Config& config)
       : node_(node), consumer_(std::move(consumer)), group_(config.at("group.id")) {
-    const auto name = config.find("internal.library");
-    may_repeat_ = name != config.end() &&
-                  kafka::find_library_behaviour(name->second)->may_repeat_after_rebalance;
+    if (const auto name = config.find("internal.library"); name != config.end())
+      library_ = kafka::find_library_behaviour(name->second);
   }
 
   const std::string& group() const override { return group_; }
@@ -25,7 +24,8 @@ class ModelledConsumer : public WorkloadConsumer {
     if (const auto repeated = std::exchange(repeated_, std::nullopt))
       seek(repeated->first, repeated->second);
     auto records = consumer_.poll(500ms);
-    if (may_repeat_ && records && !records->empty()) draw_repeat(records->front());
+    if (library_->may_repeat_after_rebalance && records && !records->empty())
+      draw_repeat(records->front());
     return records;
   }
   bool has_more_of_fetch(const kafka::ConsumerRecord& record) const override {
@@ -36,6 +36,10 @@ class ModelledConsumer : public WorkloadConsumer {
   }
   void seek(const kafka::TopicPartition& partition, kafka::Offset offset) override {
     (void)consumer_.seek(partition, offset);
+  }
+  void on_handler_failure(const kafka::Offsets& unconsumed) override {
+    for (const auto& [partition, first] : unconsumed) seek(partition, first.offset);
+    if (library_->rejoins_after_failed_handler) consumer_.enforce_rebalance();
   }
   void close() override { consumer_.close(); }
   kafka::Consumer* model() override { return &consumer_; }
@@ -52,7 +56,7 @@ class ModelledConsumer : public WorkloadConsumer {
   sim::Node& node_;
   kafka::Consumer consumer_;
   std::string group_;
-  bool may_repeat_ = false;
+  const kafka::LibraryBehaviour* library_ = kafka::default_library();
   kafka::Generation generation_ = kafka::no_generation;  // of the last record
   std::optional<std::pair<kafka::TopicPartition, kafka::Offset>> repeated_;
 };

@@ -25,6 +25,8 @@ class WorkloadConsumer {
   /// Without offsets it commits the positions. It blocks.
   virtual kafka::Outcome<> commit(const kafka::Offsets& offsets) = 0;
   virtual void seek(const kafka::TopicPartition& partition, kafka::Offset offset) = 0;
+  /// The handler has thrown. The records from these offsets on do not count as consumed.
+  virtual void on_handler_failure(const kafka::Offsets& unconsumed) = 0;
   virtual void close() = 0;
   /// Returns null for a real library.
   virtual kafka::Consumer* model() { return nullptr; }

@@ -52,6 +52,12 @@ class RealConsumer : public DrivenConsumer {
     announce_start(partition, partitions_[partition]);
   }
 
+  void on_handler_failure(const kafka::Offsets& unconsumed) override {
+    for (const auto& [partition, first] : unconsumed)
+      partitions_[partition].start = {first.offset, "seek"};
+    (void)driver_.call("fail", words_of(unconsumed));
+  }
+
   void close() override {
     processing_since_.reset();
     (void)driver_.call("close-consumer");

@@ -97,6 +97,7 @@ Result<std::string> install_with_pip(const std::filesystem::path& folder,
   std::ofstream(folder / "driver.py") << *driver.row->source;
   return run_in(folder, format(R"sh({{ python=$(python3 -c 'import sys; print(sys.executable)') &&
 "$python" -m pip install --quiet --target . {0}{1}{2} >log 2>&1 || {{ cat log; exit 1; }}
+"$python" -c "import $(echo {0} | sed 's/-python//; s/-/_/')" &&
 echo "exec '$python' -B driver.py {0}" >{3} &&
 "$python" -c 'import importlib.metadata as all; print(all.version("{0}"))'; }})sh",
                                driver.row->package, driver.version.empty() ? "" : "==",

@@ -97,7 +97,7 @@ public class ClientDriver {
       case "close-producer" -> producer.close(Duration.ofSeconds(30));
       case "consumer" -> (consumer = new KafkaConsumer<>(settings(1))).subscribe(List.of(text(0).split(",")));
       case "poll" -> consumer.poll(Duration.ofMillis(500)).forEach(this::deliver);
-      case "seek" -> offsets().forEach(consumer::seek);
+      case "seek", "fail" -> offsets().forEach(consumer::seek);
       case "close-consumer" -> consumer.close();
       case "commit" -> {
         if (arguments.isEmpty()) {

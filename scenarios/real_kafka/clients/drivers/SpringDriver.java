@@ -3,6 +3,7 @@ import java.io.IOException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
 import org.springframework.kafka.listener.ContainerProperties;
@@ -12,6 +13,7 @@ import org.springframework.kafka.listener.MessageListener;
 public class SpringDriver extends ClientDriver {
   private final SynchronousQueue<ConsumerRecord<byte[], byte[]>> records = new SynchronousQueue<>();
   private final Semaphore processed = new Semaphore(0);
+  private final AtomicBoolean fails = new AtomicBoolean();
   private KafkaMessageListenerContainer<byte[], byte[]> container;
   private ConsumerRecord<byte[], byte[]> inHand;
 
@@ -22,6 +24,7 @@ public class SpringDriver extends ClientDriver {
     } catch (InterruptedException interrupted) {
       throw new IllegalStateException(interrupted);
     }
+    if (fails.getAndSet(false)) throw new IllegalStateException("the handler has failed");
   }
 
   private void finishRecord() {
@@ -45,6 +48,7 @@ public class SpringDriver extends ClientDriver {
         inHand = records.poll(500, TimeUnit.MILLISECONDS);
         if (inHand != null) deliver(inHand);
       }
+      case "fail" -> fails.set(true);
       case "commit" -> { } // The container commits after each poll.
       case "close-consumer" -> {
         var stopped = new Semaphore(0);

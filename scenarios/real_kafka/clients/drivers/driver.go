@@ -36,6 +36,7 @@ type producer interface {
 type consumer interface {
 	poll()
 	commit() error
+	fail()
 	close() error
 }
 
@@ -169,6 +170,8 @@ func main() {
 			reader.poll()
 		case "commit":
 			err = reader.commit()
+		case "fail":
+			reader.fail()
 		case "close-consumer":
 			err = reader.close()
 		}

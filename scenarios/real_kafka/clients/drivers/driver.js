@@ -53,8 +53,8 @@ let sendError;
 
 // The handler returns when the workload has processed the record.
 function handle(topic, partition, message) {
-  return new Promise((finish) => {
-    waiting.push({ topic, partition, message, finish });
+  return new Promise((finish, fail) => {
+    waiting.push({ topic, partition, message, finish, fail });
     arrived?.();
   });
 }
@@ -129,6 +129,9 @@ const commands = {
   async commit() {
     const { topic, partition, message } = inHand;
     await consumer.commitOffsets([{ topic, partition, offset: String(+message.offset + 1) }]);
+  },
+  fail() {
+    inHand.fail(new Error("the handler has failed"));
   },
   async "close-consumer"() {
     const stopped = stop();

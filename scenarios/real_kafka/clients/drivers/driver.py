@@ -71,6 +71,9 @@ class KafkaPython:
     def commit(self) -> None:
         self.consumer.commit()
 
+    def fail(self) -> None:
+        """The application has the poll loop, so the library learns nothing of the exception."""
+
     def close_consumer(self) -> None:
         self.consumer.close()
 
@@ -180,6 +183,9 @@ class Librdkafka(KafkaPython):
 
     def commit(self) -> None:
         self.consumer.commit(self.in_hand, asynchronous=False)
+
+    def fail(self) -> None:
+        self.in_hand = None
 
     def close_consumer(self) -> None:
         self.finish_record()

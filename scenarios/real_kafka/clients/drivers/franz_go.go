@@ -22,9 +22,9 @@ func kafkaCode(err error) (int, bool) {
 
 type client struct {
 	*kgo.Client
-	options  []kgo.Opt
-	hasAcks  bool
-	consumes bool
+	options      []kgo.Opt
+	hasAcks      bool
+	endsWithPoll bool
 }
 
 func (own *client) add(isWanted bool, more ...kgo.Opt) {
@@ -85,7 +85,7 @@ func (own *client) close() error {
 	limited, cancel := context.WithTimeout(ctx, 30*time.Second)
 	defer cancel()
 	defer own.Close()
-	if own.consumes { // An application's loop ends with a cancelled poll, which marks the last one as processed.
+	if own.endsWithPoll { // An application's loop ends with a cancelled poll, which marks the last one as processed.
 		cancel()
 		own.PollFetches(limited)
 		return nil
@@ -94,7 +94,7 @@ func (own *client) close() error {
 }
 
 func newConsumer(topics []string, all settings) (consumer, error) {
-	own := &client{consumes: true, options: []kgo.Opt{kgo.ConsumeTopics(topics...), kgo.ConsumerGroup(all.take("group.id"))}}
+	own := &client{endsWithPoll: true, options: []kgo.Opt{kgo.ConsumeTopics(topics...), kgo.ConsumerGroup(all.take("group.id"))}}
 	own.add(all.take("auto.offset.reset") == "latest", kgo.ConsumeResetOffset(kgo.NewOffset().AtEnd()))
 	own.add(all.take("enable.auto.commit") == "false", kgo.DisableAutoCommit())
 	own.add(all.take("isolation.level") == "read_committed", kgo.FetchIsolationLevel(kgo.ReadCommitted()))
@@ -113,4 +113,5 @@ func (own *client) poll() {
 	fetches.EachRecord(func(each *kgo.Record) { say("record", each.Topic, each.Partition, each.Offset, each.Key, each.Value) })
 }
 
+func (own *client) fail()         { own.endsWithPoll = false }
 func (own *client) commit() error { return own.CommitUncommittedOffsets(ctx) }

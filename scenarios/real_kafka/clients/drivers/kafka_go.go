@@ -109,4 +109,5 @@ func (own *reader) poll() {
 }
 
 func (own *reader) commit() error { return own.CommitMessages(ctx, own.inHand) }
+func (*reader) fail()             {}
 func (own *reader) close() error  { return own.Close() }

@@ -104,7 +104,7 @@ func (own saramaProducer) close() error {
 type delivery struct {
 	*sarama.ConsumerMessage
 	session sarama.ConsumerGroupSession
-	done    chan struct{}
+	done    chan error
 }
 
 type saramaConsumer struct {
@@ -152,7 +152,7 @@ func (*saramaConsumer) Setup(sarama.ConsumerGroupSession) error   { return nil }
 func (*saramaConsumer) Cleanup(sarama.ConsumerGroupSession) error { return nil }
 
 func (own *saramaConsumer) ConsumeClaim(session sarama.ConsumerGroupSession, claim sarama.ConsumerGroupClaim) error {
-	for done := make(chan struct{}); ; {
+	for done := make(chan error); ; {
 		select {
 		case message, isOpen := <-claim.Messages():
 			if !isOpen {
@@ -160,7 +160,9 @@ func (own *saramaConsumer) ConsumeClaim(session sarama.ConsumerGroupSession, cla
 			}
 			select {
 			case own.deliveries <- delivery{message, session, done}:
-				<-done
+				if err := <-done; err != nil {
+					return err
+				}
 			case <-session.Context().Done():
 				return nil
 			}
@@ -173,7 +175,7 @@ func (own *saramaConsumer) ConsumeClaim(session sarama.ConsumerGroupSession, cla
 func (own *saramaConsumer) finishRecord() {
 	if own.inHand != nil {
 		own.inHand.session.MarkMessage(own.inHand.ConsumerMessage, "")
-		own.inHand.done <- struct{}{}
+		own.inHand.done <- nil
 		own.inHand = nil
 	}
 }
@@ -192,6 +194,11 @@ func (own *saramaConsumer) commit() error {
 	own.inHand.session.MarkMessage(own.inHand.ConsumerMessage, "")
 	own.inHand.session.Commit()
 	return nil
+}
+
+func (own *saramaConsumer) fail() {
+	own.inHand.done <- errors.New("the handler has failed")
+	own.inHand = nil
 }
 
 func (own *saramaConsumer) close() error {
