@@ -83,10 +83,8 @@ TEST_F(HarmBounds, TheSwarmsHaveTheirStoredTotals) {
 
 // Run under the label `slow`.
 TEST_F(HarmBounds, DISABLED_TheLedgerAloneExcusesNoFurtherBug) {
-  // These duplicates have the cause that the ledger names. The first bug moves the commit before a
-  // crash. The second keeps a task running through a fault, so that its producer retries.
-  const std::set<std::string> known{"consumer.commit-before-delivery",
-                                    "connect.keep-work-without-coordinator"};
+  // This bug keeps a task running through a fault, so its producer retries, as the ledger says.
+  const std::set<std::string> known{"connect.keep-work-without-coordinator"};
   std::set<std::string> excused;
   for (const auto& question : paper_.questions) {
     const auto broken = load(question.scenario, {question.defect});

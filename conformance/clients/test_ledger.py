@@ -2,6 +2,8 @@
 import json
 import pathlib
 import subprocess
+import time
+import urllib.error
 import urllib.request
 from collections.abc import Callable, Iterator
 
@@ -43,7 +45,14 @@ def post(platform: logquake.Platform, name: str, config: dict[str, str]) -> None
     login = {"connection.url": "jdbc:mysql://localhost:3306/" + at["database_name"],
              "connection.user": at["database_user"], "connection.password": at["database_password"]}
     body = json.dumps({"name": name, "config": {**login, **config}}).encode()
-    urllib.request.urlopen(urllib.request.Request(at["connect"] + "/connectors", body, {"Content-Type": "application/json"})).close()
+    request = urllib.request.Request(at["connect"] + "/connectors", body, {"Content-Type": "application/json"})
+    for attempts_left in reversed(range(100)):
+        try:
+            return urllib.request.urlopen(request).close()
+        except urllib.error.HTTPError as error:
+            if error.code != 409 or not attempts_left:  # The worker answers 409 while it rebalances.
+                raise
+            time.sleep(0.1)
 
 
 @pytest.mark.parametrize(("rows", "verdict", "said"), [
@@ -66,7 +75,8 @@ def test_compares_connectors_that_are_posted_to_one_broker(start: Start) -> None
                               "mode": "incrementing", "incrementing.column.name": "id", "topic.prefix": "db_"})
     post(platform, "sink", {"connector.class": "io.confluent.connect.jdbc.JdbcSinkConnector", "topics": "db_items", "auto.create": "true",
                             "insert.mode": "upsert", "pk.mode": "record_value", "pk.fields": "owner"})
-    assert len(kcat(platform, "-G", "readers", "-o", "beginning", "-c", "3", "-X", "allow.auto.create.topics=true", "db_items").splitlines()) == 3
+    assert any('"db_items"' in kcat(platform, "-L") or time.sleep(0.1) for _ in range(600)), "the source creates no topic"
+    assert len(kcat(platform, "-G", "readers", "-o", "beginning", "-c", "3", "db_items").splitlines()) == 3
     ended = platform.end()
     assert ended.name == "violated" and "2 of 3 rows from table mydb.items to table mydb.db_items are lost (pk.fields=owner)" in ended.why
 

@@ -21,6 +21,7 @@ namespace logquake::scenario::confirm {
 namespace {
 
 const std::string folder = LOGQUAKE_SOURCE_DIR + "/conformance/faults/";
+constexpr std::uint64_t model_seeds = 20;
 
 struct StoredPlan {
   std::string name;
@@ -86,6 +87,7 @@ class UnderFaults : public ::testing::Test {
       plans_.push_back(from_json_line<StoredPlan>(line));
   }
 
+  /// Is empty if the real outcome is that of one of the seeds, because timing decides many plans.
   std::string disagreement_in(const StoredPlan& plan, std::vector<std::string> defects = {}) {
     Problems problems(plan.name);
     auto document = parse_document(plan.scenario, problems).value();
@@ -93,9 +95,14 @@ class UnderFaults : public ::testing::Test {
     const auto scenario = read_scenario(std::move(document), "./plan.toml", catalog_,
                                         {.defects = std::move(defects)}, problems);
     if (!scenario) return problems.to_text();
-    return joined(disagreements(outcome_of(run(*scenario, {.seed = plan.seed}), scenario->document),
-                                plan.real),
-                  "; ");
+    std::vector<std::string> nearest;
+    for (auto seed = plan.seed; seed < plan.seed + model_seeds; ++seed) {
+      auto found =
+          disagreements(outcome_of(run(*scenario, {.seed = seed}), scenario->document), plan.real);
+      if (found.empty()) return {};
+      if (nearest.empty() || found.size() < nearest.size()) nearest = std::move(found);
+    }
+    return joined(nearest, "; ");
   }
 
   Catalog catalog_;

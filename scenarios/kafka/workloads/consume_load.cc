@@ -93,8 +93,6 @@ void read_failures(TableReader& parameters, const ClientProfile& profile,
   using enum ConsumeWorkload::AfterFailure;
   workload.fails_every = parameters.integer("fails_every", 0, 0, most_rounds);
   if (workload.fails_every == 0) return;
-  if (workload.fails_every == 1)
-    parameters.fail("fails_every", "expected 0, or 2 or more; with 1 no record is ever processed");
   if (!workload.per_record || workload.in_background || !workload.to.empty())
     parameters.fail("fails_every", "expected `per_record`, and neither `in_background` nor `to`");
   const auto consumer = kafka::parse_consumer_config(workload.config);

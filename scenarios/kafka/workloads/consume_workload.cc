@@ -1,6 +1,7 @@
 #include "scenarios/kafka/workloads/consume_workload.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "scenarios/common/client_inbox.h"
@@ -57,7 +58,7 @@ void work_beside_commits(sim::Node& node, const ConsumeWorkload& workload,
   }
 }
 
-/// Counts the handler's calls, and lets one in `fails_every` throw.
+/// Throws at one in `fails_every` records. A record that comes again succeeds.
 class FailingHandler {
  public:
   FailingHandler(sim::Node& node, const ConsumeWorkload& workload)
@@ -66,11 +67,10 @@ class FailingHandler {
   /// If the handler throws at one of the records, this processes those before it and returns true.
   bool throws_in(const PolledRecords& records, WorkloadConsumer& consumer) {
     if (workload_.fails_every == 0) return false;
-    const auto successes = workload_.fails_every - 1 - calls_ % workload_.fails_every;
-    calls_ += std::min<std::int64_t>(successes + 1, std::ssize(records));
-    if (successes >= std::ssize(records)) return false;
+    const auto failed =
+        std::ranges::find_if(records, [this](const auto& each) { return throws_at(each); });
+    if (failed == records.end()) return false;
 
-    const auto failed = records.begin() + successes;
     work_on(node_, workload_, {records.begin(), failed});
     node_.sleep_for(workload_.processing);
     node_.record(HandlerFailed{consumer.group(), failed->partition, failed->offset});
@@ -85,9 +85,17 @@ class FailingHandler {
   }
 
  private:
+  bool throws_at(const kafka::ConsumerRecord& record) {
+    auto& first_new = first_new_[record.partition];
+    if (record.offset < first_new) return false;
+    first_new = record.offset + 1;
+    return ++new_records_ % workload_.fails_every == 0;
+  }
+
   sim::Node& node_;
   const ConsumeWorkload& workload_;
-  std::int64_t calls_ = 0;
+  std::map<kafka::TopicPartition, kafka::Offset> first_new_;
+  std::int64_t new_records_ = 0;
 };
 
 /// Consume-transform-produce: at least once, or exactly once with a transactional.id (K-INV-56).
