@@ -121,7 +121,8 @@ ProduceRequest ProducerCore::request_of(const std::vector<BatchId>& batches) con
     for (; next != batches.end() && accumulator_.find(*next)->partition == batch.partition;
          ++next) {
       if (rebatched.empty()) rebatched = batch.records;
-      rebatched.append_range(accumulator_.find(*next)->records);
+      const auto& more = accumulator_.find(*next)->records;
+      rebatched.insert(rebatched.end(), more.begin(), more.end());
     }
     wire::BatchHeader header;
     header.compression = config_.compression;
