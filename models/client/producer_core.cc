@@ -254,7 +254,10 @@ bool ProducerCore::is_leader_missing() const {
 
 void ProducerCore::keep_metadata() {
   while (!is_closed_) {
-    if (!cluster_.wants_refresh() && !is_leader_missing()) {
+    // A send() that waited for a new topic may have made the refresh that a link waits for.
+    const bool is_awaited =
+        std::ranges::any_of(links_, [](const auto& each) { return each.second->awaits_metadata; });
+    if (!cluster_.wants_refresh() && !is_leader_missing() && !is_awaited) {
       // A send() that waited for a new topic may have fetched the metadata that names a new broker.
       const auto lacks_link = [this](const TopicPartition& partition) {
         const auto leader = cluster_.metadata().leader(partition);
