@@ -42,10 +42,14 @@ constexpr LibraryRow library_rows[] = {
     {java_libraries, {3, 0, 1}, "enable.idempotence=false"},
     {java_libraries, {3, 0, 0}, "acks=1", "session.timeout.ms=10000"},
     {java_libraries, {2, 1, 0}, "retries=0"},
-    {"spring spring-cloud-stream quarkus", {}, "", "enable.auto.commit=false"},
+    {"spring spring-cloud-stream", {}, "", "enable.auto.commit=false"},
     // The Kafka binder's requiredAcks and startOffset; SmallRye's attribute acks.
     {"spring-cloud-stream", {}, "acks=1", "auto.offset.reset=earliest"},
-    {"quarkus", {}, "acks=1"},
+    {"quarkus",
+     {},
+     "acks=1 reconnect.backoff.max.ms=10000",
+     "internal.library=smallrye max.poll.records=1 reconnect.backoff.max.ms=10000",
+     AutoCommit::unless_asked},
     // CONFIGURATION.md. The offset is stored when poll() returns a record, and another thread commits it.
     {"librdkafka confluent-kafka confluent-kafka-go confluent-kafka-dotnet rust-rdkafka "
      "node-rdkafka",
@@ -65,11 +69,13 @@ constexpr LibraryRow library_rows[] = {
     // lib/kafkajs/ of @confluentinc/kafka-javascript 1.11. This API stores an offset only after the handler.
     {"confluent-js",
      {},
-     "internal.library=librdkafka request.timeout.ms=60000 internal.replication.timeout.ms=30000 "
+     "internal.library=librdkafka request.timeout.ms=30000 internal.replication.timeout.ms=30000 "
+     "reconnect.backoff.ms=300 reconnect.backoff.max.ms=30000 "
      "enable.idempotence=false retries=5 retry.backoff.ms=300 retry.backoff.max.ms=30000 "
      "linger.ms=5 delivery.timeout.ms=300000 max.in.flight.requests.per.connection=1000000 "
      "partitioner.class=murmur2_random",
-     "internal.library=librdkafka max.poll.records=1 request.timeout.ms=60000 "
+     "internal.library=librdkafka max.poll.records=1 request.timeout.ms=30000 "
+     "reconnect.backoff.ms=300 reconnect.backoff.max.ms=30000 "
      "isolation.level=read_committed session.timeout.ms=30000 "
      "partition.assignment.strategy=roundrobin"},
     // DEFAULT_CONFIG of KafkaProducer and KafkaConsumer.

@@ -15,7 +15,10 @@ struct ClientLibrary {
   enum class AutoCommit : std::uint8_t {
     earlier_polls,  // at an interval, what the application has finished
     each_batch,     // the same, after every batch
-    received        // also the record that the application is still processing
+    received,       // also the record that the application is still processing
+    /// As `received` where the setting is written as true. Otherwise the library commits what
+    /// the application has finished, at the same interval.
+    unless_asked
   };
 
   std::string name;

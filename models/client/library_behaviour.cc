@@ -20,6 +20,14 @@ constexpr LibraryBehaviour library_behaviours[] = {
      .is_java = true,
      .skips_backoff_for_new_leader = true,
      .resets_by_duration = true},
+    // KafkaThrottledLatestProcessedCommit.java. It pauses its partitions, and goes on polling.
+    {.name = "smallrye",
+     .is_java = true,
+     .liveness = Liveness::heartbeats,
+     .commits_unread_partitions = false,
+     .has_free_commit_timer = true,
+     .commits_last_poll_at_close = false,
+     .resets_by_duration = true},
     // rdkafka_broker.c and rd_kafka_handle_Produce_error().
     {.name = "librdkafka",
      .refresh_after_timeout = 1s,
@@ -84,6 +92,7 @@ constexpr LibraryBehaviour library_behaviours[] = {
      .metadata_min_age = 5s,
      .broker_choice = BrokerChoice::any,
      .awaits_metadata_after_error = true,
+     .doubts_metadata_after_errors = true,
      .retries_in_order = true,
      .expires_whole_partitions = true,
      .liveness = Liveness::heartbeats,
@@ -99,6 +108,7 @@ constexpr LibraryBehaviour library_behaviours[] = {
      .counts_failed_connects = true,
      .closes_batches_after_linger = true,
      .retries_independently = true,
+     .numbers_each_attempt = true,
      .liveness = Liveness::heartbeats_between_records,
      .commits_unread_partitions = false,
      .tolerated_heartbeat_failures = 5,
@@ -106,6 +116,12 @@ constexpr LibraryBehaviour library_behaviours[] = {
      .pause_after_failed_join = 300ms}};
 
 }  // namespace
+
+bool LibraryBehaviour::refreshes_metadata_after(ErrorCode produce_error) const {
+  return refreshes_metadata(produce_error) ||
+         (doubts_metadata_after_errors && is_retriable(produce_error) &&
+          produce_error != ErrorCode::request_timed_out);
+}
 
 const LibraryBehaviour* find_library_behaviour(std::string_view name) {
   const auto* found = std::ranges::find(library_behaviours, name, &LibraryBehaviour::name);

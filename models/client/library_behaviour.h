@@ -6,6 +6,7 @@
 #include <optional>
 #include <string_view>
 
+#include "models/protocol/errors.h"
 #include "sim/base/time.h"
 
 namespace logquake::kafka {
@@ -47,12 +48,17 @@ struct LibraryBehaviour {
   bool retries_stale_leader_freely = false;
   /// After an error that asks for new metadata, that broker gets nothing until the metadata has come.
   bool awaits_metadata_after_error = false;
+  /// Every retriable error of a Produce response asks for new metadata, except a timeout.
+  bool doubts_metadata_after_errors = false;
   /// Without idempotence, a request has all of a partition's waiting records, also retried ones.
   bool rebatches_retries = false;
   /// A batch takes no more records after linger.ms, although it has not been sent.
   bool closes_batches_after_linger = false;
   /// A batch that waits for its retry does not hold back later ones.
   bool retries_independently = false;
+  /// An idempotent producer sends one request at a time. A failed one gives its sequence numbers
+  /// back, and the next request gets them, whichever records it has.
+  bool numbers_each_attempt = false;
   /// Batches that failed together are retried in their order, even without idempotence.
   bool retries_in_order = false;
   /// A batch that awaits a response does not expire by itself. Its request times out within a
@@ -87,6 +93,8 @@ struct LibraryBehaviour {
   bool keeps_coordinator = false;
   /// After a failed join the member forgets its id, and waits this long.
   std::optional<Duration> pause_after_failed_join{};
+
+  bool refreshes_metadata_after(ErrorCode produce_error) const;
 };
 
 /// Returns null for an unknown name.

@@ -38,10 +38,11 @@ logquake_library(real_servers
 logquake_embed(logquake_real_servers pinned-jars.txt pinned_jars_text)
 logquake_embed(logquake_real_servers class-training.toml class_training_toml)
 logquake_embed(logquake_real_servers WarmKafka.java warm_kafka_java)
-logquake_embed(logquake_real_servers clients/drivers/ClientDriver.java client_driver_java)
-logquake_embed(logquake_real_servers clients/drivers/SpringDriver.java spring_driver_java)
-foreach(file driver.py driver.js driver.go sarama.go kafka_go.go franz_go.go)
-  string(MAKE_C_IDENTIFIER ${file} symbol)
+foreach(file ClientDriver.java ListenerDriver.java SpringDriver.java CloudStreamDriver.java QuarkusDriver.java
+             quarkus.xml driver.py driver.js driver.go sarama.go kafka_go.go franz_go.go)
+  string(REGEX REPLACE "([a-z])([A-Z])" "\\1_\\2" symbol ${file})
+  string(TOLOWER ${symbol} symbol)
+  string(MAKE_C_IDENTIFIER ${symbol} symbol)
   logquake_embed(logquake_real_servers clients/drivers/${file} ${symbol})
 endforeach()
 

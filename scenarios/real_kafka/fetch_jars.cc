@@ -177,10 +177,10 @@ Status fetch_kafka(const fs::path& folder, const std::string& version) {
 }
 
 Status fetch_client(const fs::path& folder, const std::string& version,
-                    const std::string& spring_version) {
+                    const MavenArtifact& framework) {
   auto dependencies = dependency("org.apache.kafka", "kafka-clients", version);
-  if (!spring_version.empty())
-    dependencies += dependency("org.springframework.kafka", "spring-kafka", spring_version);
+  if (!framework.artifact.empty())
+    dependencies += dependency(framework.group, framework.artifact, framework.version);
   return fetch_with_dependencies(folder, "libs", dependencies);
 }
 

@@ -18,9 +18,12 @@ Status link_java(const std::filesystem::path& folder);
 // Errors: not_found, corrupt.
 Status fetch_pinned_jars(const std::filesystem::path& folder);
 Status fetch_kafka(const std::filesystem::path& folder, const std::string& version);
-/// Fetches kafka-clients, and Spring Kafka unless its version is empty.
+struct MavenArtifact {
+  std::string_view group, artifact, version;
+};
+/// Fetches kafka-clients, and the framework unless it is empty.
 Status fetch_client(const std::filesystem::path& folder, const std::string& version,
-                    const std::string& spring_version);
+                    const MavenArtifact& framework);
 /// False, and nothing is fetched, if the repository answers that it lacks this very connector.
 Result<bool> fetch_debezium(const std::filesystem::path& folder, const std::string& connector,
                             const std::string& version);

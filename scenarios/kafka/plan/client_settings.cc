@@ -12,8 +12,7 @@ namespace logquake::scenario {
 namespace {
 
 constexpr std::string_view kafkajs_differences =
-    "reordering, also with idempotence, and failed sends, duplicates and stalls after a broker's "
-    "failure";
+    "failed sends, duplicates and stalls after a broker's failure";
 
 /// The libraries that conformance/libraries runs, and where their models differ from them.
 constexpr std::pair<std::string_view, std::string_view> compared_libraries[] = {
@@ -31,7 +30,12 @@ constexpr std::pair<std::string_view, std::string_view> compared_libraries[] = {
 
 /// Gives librdkafka's timeouts the names of the model. Its request.timeout.ms is enforced only by
 /// the broker, and the client waits for socket.timeout.ms (CONFIGURATION.md).
+/// franz-go treats a send whose context has ended as one whose delivery timeout is over (sink.go).
 void translate_settings(const ClientProfile& profile, PropertiesText& text) {
+  for (auto& entry : text.entries) {
+    if (profile.chosen.name == "franz-go" && entry.key == "context.cancel.ms")
+      entry.key = "delivery.timeout.ms";
+  }
   const auto library = profile.producer_defaults.find("internal.library");
   if (library == profile.producer_defaults.end() || library->second != "librdkafka") return;
   for (auto& entry : text.entries) {
@@ -162,6 +166,10 @@ kafka::Config read_consumer(TableReader& parameters, const ClusterSettings& clus
     translate_settings(own, text);
     if (lacks_poll_limit)
       std::erase_if(text.entries, [](const auto& each) { return each.key == "max.poll.records"; });
+    if (own.chosen.auto_commit == config::ClientLibrary::AutoCommit::unless_asked)
+      std::erase_if(text.entries, [](const auto& each) {
+        return each.key == "enable.auto.commit" && boolean_value(each.value) == false;
+      });
     // The workload reads it.
     std::erase_if(text.entries, [&own](const auto& each) {
       return !own.chosen.is_java && each.key == "enable.auto.offset.store";

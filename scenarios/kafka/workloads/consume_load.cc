@@ -79,7 +79,10 @@ void apply_commit_behaviour(TableReader& parameters, const ClientProfile& profil
     workload.commits_after_each_poll =
         !consumer->enable_auto_commit || workload.commits_whole_fetches;
   }
-  if (!consumer->enable_auto_commit || profile.chosen.auto_commit != AutoCommit::received ||
+  const bool commits_received = profile.chosen.auto_commit == AutoCommit::received ||
+                                (profile.chosen.auto_commit == AutoCommit::unless_asked &&
+                                 boolean_value(properties.values()["enable.auto.commit"]) == true);
+  if (!consumer->enable_auto_commit || !commits_received ||
       boolean_value(properties.values()["enable.auto.offset.store"]) == false)
     return;
   workload.commits_received = consumer->auto_commit_interval;

@@ -12,24 +12,27 @@
 
 namespace logquake::scenario {
 
-extern const std::string_view client_driver_java, spring_driver_java, driver_py, driver_js,
-    driver_go, sarama_go, kafka_go_go, franz_go_go;
+extern const std::string_view client_driver_java, listener_driver_java, spring_driver_java,
+    cloud_stream_driver_java, quarkus_driver_java, quarkus_xml, driver_py, driver_js, driver_go,
+    sarama_go, kafka_go_go, franz_go_go;
 
 namespace real {
 namespace {
 
-enum class Ecosystem : std::uint8_t { maven, pip, go, npm };
+enum class Ecosystem : std::uint8_t { maven, quarkus, pip, go, npm };
 
 struct DriverRow {
   std::string_view library;
   Ecosystem ecosystem;
-  std::string_view package;
+  std::string_view package;  // In Java it is the driver's main class.
   const std::string_view* source;
 };
 
 constexpr auto driver_rows = std::to_array<DriverRow>(
-    {{"java", Ecosystem::maven, "", &client_driver_java},
-     {"spring", Ecosystem::maven, "spring-kafka", &spring_driver_java},
+    {{"java", Ecosystem::maven, "ClientDriver", &client_driver_java},
+     {"spring", Ecosystem::maven, "SpringDriver", &spring_driver_java},
+     {"spring-cloud-stream", Ecosystem::maven, "CloudStreamDriver", &cloud_stream_driver_java},
+     {"quarkus", Ecosystem::quarkus, "QuarkusDriver", &quarkus_driver_java},
      {"librdkafka", Ecosystem::pip, "confluent-kafka", &driver_py},
      {"confluent-kafka", Ecosystem::pip, "confluent-kafka", &driver_py},
      {"kafka-python", Ecosystem::pip, "kafka-python", &driver_py},
@@ -38,7 +41,8 @@ constexpr auto driver_rows = std::to_array<DriverRow>(
      {"kafka-go", Ecosystem::go, "github.com/segmentio/kafka-go", &kafka_go_go},
      {"franz-go", Ecosystem::go, "github.com/twmb/franz-go", &franz_go_go},
      {"kafkajs", Ecosystem::npm, "kafkajs", &driver_js},
-     {"nestjs", Ecosystem::npm, "@nestjs/microservices", &driver_js}});
+     {"nestjs", Ecosystem::npm, "@nestjs/microservices", &driver_js},
+     {"confluent-js", Ecosystem::npm, "@confluentinc/kafka-javascript", &driver_js}});
 
 constexpr std::string_view title_file = "title";
 
@@ -56,10 +60,18 @@ Result<ChosenDriver> driver_of(const std::string& library) {
   return ChosenDriver{row, known->version};
 }
 
-Status compile_java_driver(const std::filesystem::path& folder, bool with_spring,
-                           const std::string& options) {
+constexpr std::string_view driver_options =
+    "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData";
+
+void write_java_driver(const std::filesystem::path& folder, const DriverRow& row) {
   std::ofstream(folder / "ClientDriver.java") << client_driver_java;
-  if (with_spring) std::ofstream(folder / "SpringDriver.java") << spring_driver_java;
+  std::ofstream(folder / "ListenerDriver.java") << listener_driver_java;
+  std::ofstream(folder / format("{}.java", row.package)) << *row.source;
+}
+
+Status compile_java_driver(const std::filesystem::path& folder, const DriverRow& row,
+                           const std::string& options) {
+  write_java_driver(folder, row);
   const auto done =
       run_in(folder,
              format("{{ {0} jdk.compiler/com.sun.tools.javac.Main -proc:none -nowarn -d driver -cp "
@@ -68,8 +80,30 @@ Status compile_java_driver(const std::filesystem::path& folder, bool with_spring
                     format("./{} -XX:TieredStopAtLevel=1 -m", java_link)));
   if (!done) return done.error();
   std::ofstream(folder / InstalledLibrary::start_script())
-      << format("exec ./{} {} -Xmx256m {}\n", java_link, options,
-                with_spring ? "SpringDriver" : "ClientDriver");
+      << format("exec ./{} {} -Xmx256m {}\n", java_link, options, row.package);
+  return {};
+}
+
+/// Returns the newest release of the library's framework that runs on that kafka-clients.
+MavenArtifact framework_of(std::string_view library, const std::string& client_version) {
+  const bool is_current = client_version.starts_with('4');
+  if (library == "spring")
+    return {"org.springframework.kafka", "spring-kafka", is_current ? "4.2.1" : "3.2.4"};
+  if (library == "spring-cloud-stream")
+    return {"org.springframework.cloud", "spring-cloud-stream-binder-kafka",
+            is_current ? "5.1.1" : "4.1.3"};
+  return {};
+}
+
+Status build_quarkus_driver(const std::filesystem::path& folder, const DriverRow& row,
+                            const std::string& version) {
+  write_java_driver(folder, row);
+  std::ofstream(folder / "pom.xml") << quarkus_xml;
+  const auto built = run_in(
+      folder, format("mvn --batch-mode --quiet --strict-checksums -Dkafka={} package", version));
+  if (!built) return built.error();
+  std::ofstream(folder / InstalledLibrary::start_script()) << format(
+      "exec ./{} {} -Xmx256m -jar target/quarkus-app/quarkus-run.jar\n", java_link, driver_options);
   return {};
 }
 
@@ -77,17 +111,14 @@ Status compile_java_driver(const std::filesystem::path& folder, bool with_spring
 Result<std::string> install_with_maven(const std::filesystem::path& folder,
                                        const ChosenDriver& driver) {
   const auto version = driver.version.empty() ? "4.3.1" : driver.version;
-  const bool with_spring = !driver.row->package.empty();
+  const auto& row = *driver.row;
   auto done = link_java(folder);
-  if (done)
-    done = fetch_client(folder, version,
-                        !with_spring               ? ""
-                        : version.starts_with('4') ? "4.0.0"
-                                                   : "3.2.4");
-  if (done)
-    done = compile_java_driver(
-        folder, with_spring,
-        "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -cp 'libs/*'");
+  if (row.ecosystem == Ecosystem::quarkus) {
+    if (done) done = build_quarkus_driver(folder, row, version);
+  } else {
+    if (done) done = fetch_client(folder, version, framework_of(row.library, version));
+    if (done) done = compile_java_driver(folder, row, format("{} -cp 'libs/*'", driver_options));
+  }
   if (!done) return done.error();
   return version;
 }
@@ -119,21 +150,23 @@ go list -m -f '{{{{.Version}}}}' {0} | tr -d v; }})sh",
 Result<std::string> install_with_npm(const std::filesystem::path& folder,
                                      const ChosenDriver& driver) {
   std::ofstream(folder / "driver.js") << *driver.row->source;
-  return run_in(
-      folder,
-      format(
-          R"sh({{ npm install --prefix . --ignore-scripts {0} {1}@{2} >log 2>&1 || {{ cat log; exit 1; }}
+  return run_in(folder,
+                format(
+                    R"sh({{ npm install --prefix . {0} {1}@{2} >log 2>&1 || {{ cat log; exit 1; }}
 echo "exec '$(node -p process.execPath)' driver.js {3}" >{4} &&
 node -p 'require("./node_modules/{1}/package.json").version'; }})sh",
-          driver.row->library == "nestjs" ? "kafkajs" : "", driver.row->package,
-          driver.version.empty() ? "latest" : driver.version, driver.row->library,
-          InstalledLibrary::start_script()));
+                    driver.row->library == "nestjs"         ? "--ignore-scripts kafkajs"
+                    : driver.row->library == "confluent-js" ? ""  // Its script installs librdkafka.
+                                                            : "--ignore-scripts",
+                    driver.row->package, driver.version.empty() ? "latest" : driver.version,
+                    driver.row->library, InstalledLibrary::start_script()));
 }
 
 Result<std::string> install_package(const std::filesystem::path& folder,
                                     const ChosenDriver& driver) {
   switch (driver.row->ecosystem) {
     case Ecosystem::maven:
+    case Ecosystem::quarkus:
       return install_with_maven(folder, driver);
     case Ecosystem::pip:
       return install_with_pip(folder, driver);
@@ -153,7 +186,7 @@ bool has_driver(const std::filesystem::path& folder) {
 }  // namespace
 
 std::string InstalledLibrary::start_script() {
-  auto hash = hash64(driver_go);
+  auto hash = hash64(quarkus_xml, hash64(listener_driver_java, hash64(driver_go)));
   for (const auto& row : driver_rows) hash = hash64(*row.source, hash);
   return format("driver-{:016x}.sh", hash);
 }
@@ -177,7 +210,7 @@ InstalledLibrary InstalledLibrary::find(const std::string& library, const Instal
 }
 
 Status install_java_driver(const std::filesystem::path& folder) {
-  return compile_java_driver(folder, false,
+  return compile_java_driver(folder, driver_rows.front(),
                              format("@{} -Dlog4j2.simplelogLevel=off", java_options_file));
 }
 

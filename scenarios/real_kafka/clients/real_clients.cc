@@ -1,5 +1,6 @@
 #include "scenarios/real_kafka/clients/real_clients.h"
 
+#include <array>
 #include <deque>
 #include <map>
 #include <set>
@@ -14,12 +15,16 @@
 #include "scenarios/program_traffic/wire/observer.h"
 #include "scenarios/real_kafka/clients/driven_clients.h"
 #include "scenarios/real_kafka/clients/installed_library.h"
+#include "sim/base/contains.h"
 #include "sim/base/text.h"
 #include "sim/injector.h"
 #include "sim/trace/shared_view.h"
 
 namespace logquake::scenario::real {
 namespace {
+
+constexpr std::array<std::string_view, 3> libraries_own_settings{
+    "socket.timeout.ms", "enable.auto.offset.store", "context.cancel.ms"};
 
 using RequestListener = std::function<void(const SeenRequest&)>;
 using RequestListeners = std::map<std::string, RequestListener, std::less<>>;  // by node
@@ -164,9 +169,8 @@ class RealClients : public WorkloadClients {
     }
     std::erase_if(settings, [table](const auto& each) {
       const auto* row = find_setting(table, each.first);
-      return row == nullptr
-                 ? each.first != "socket.timeout.ms" && each.first != "enable.auto.offset.store"
-                 : row->use != SettingUse::obeyed;
+      return row == nullptr ? !contains(libraries_own_settings, each.first)
+                            : row->use != SettingUse::obeyed;
     });
     for (const auto* name : {"bootstrap.servers", "group.id"}) {
       if (config.contains(name)) settings[name] = config.at(name);

@@ -15,6 +15,7 @@ import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -71,11 +72,15 @@ public class ClientDriver {
     return offsets;
   }
 
-  void send() {
+  void send(ProducerRecord<byte[], byte[]> record, Callback callback) {
+    producer.send(record, callback);
+  }
+
+  private void send() {
     String number = text(0);
     var record = new ProducerRecord<>(text(1), arguments.get(2), arguments.get(3));
     for (int at = 4; at < arguments.size(); at += 2) record.headers().add(text(at), arguments.get(at + 1));
-    producer.send(record, (stored, error) -> {
+    send(record, (stored, error) -> {
       if (error == null) {
         say("acked", number, stored.partition(), stored.offset());
       } else {

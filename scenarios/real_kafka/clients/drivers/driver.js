@@ -1,9 +1,10 @@
-// Drives KafkaJS, or with the argument "nestjs" NestJS's transport on it. README.md has the protocol.
+// Drives the library that the argument names: KafkaJS, NestJS's transport on it, or confluent-js. README.md has the protocol.
 const { setTimeout: sleep } = require("timers/promises");
 
 const host = require("net").connect(1, "127.0.0.1");
 const nest = process.argv[2] === "nestjs" && require("@nestjs/microservices");
-const { Kafka } = require("kafkajs");
+const confluent = process.argv[2] === "confluent-js" && require("@confluentinc/kafka-javascript").KafkaJS;
+const { Kafka } = confluent || require("kafkajs");
 
 function say(verb, ...words) {
   const encoded = (word) => Buffer.from(Buffer.isBuffer(word) ? word : String(word)).toString("base64");
@@ -12,7 +13,7 @@ function say(verb, ...words) {
 
 function codeOf(error) {
   if (error.cause) return codeOf(error.cause);
-  return Number.isInteger(error.code) ? error.code : /Timeout/.test(error.name) ? 7 : 13;
+  return error.code >= -1 ? error.code : /timeout|timed out/i.test(error.name + error.message) ? 7 : 13;
 }
 
 const pairs = (words) => words.flatMap((name, at) => (at % 2 ? [] : [[String(name), words[at + 1]]]));
@@ -43,7 +44,13 @@ function optionsOf(words) {
     if (!setters[name]) throw new Error(`logquake cannot pass ${name} to it`);
     setters[name](String(value));
   }
-  return options;
+  if (!confluent) return options;
+  // confluent-js takes all of them when a client is created.
+  return {
+    client: { kafkaJS: client },
+    producer: { kafkaJS: { ...producer, ...send } },
+    consumer: { kafkaJS: { ...consumer, ...subscribe, ...run } },
+  };
 }
 
 let options, producer, transaction, consumer, stop, inHand, arrived;
@@ -76,10 +83,11 @@ const commands = {
       await producer.connect();
     }
   },
+  // KafkaJS would stamp each attempt anew, and the checkers recognise a retry by its timestamp.
   send(number, topic, key, value, ...headers) {
-    const messages = [{ key, value, headers: Object.fromEntries(pairs(headers)) }];
+    const messages = [{ key, value, headers: Object.fromEntries(pairs(headers)), timestamp: String(Date.now()) }];
     const sent = (transaction ?? producer).send({ topic: String(topic), messages, ...options.send }).then(
-      ([stored]) => say("acked", number, stored?.partition ?? -1, stored?.baseOffset ?? -1),
+      ([stored]) => say("acked", number, stored?.partition ?? -1, stored?.baseOffset ?? stored?.offset ?? -1),
       (error) => say("failed", number, codeOf((sendError = error)), error.message),
     );
     unanswered.add(sent);
@@ -115,6 +123,7 @@ const commands = {
     } else {
       consumer = new Kafka(client).consumer(own);
       stop = () => consumer.disconnect();
+      if (confluent) await consumer.connect();
       await consumer.subscribe({ topics: String(topics).split(","), ...subscribe });
       consumer.run({ ...run, eachMessage: ({ topic, partition, message }) => handle(topic, partition, message) });
     }

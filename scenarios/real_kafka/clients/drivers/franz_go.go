@@ -17,7 +17,7 @@ func kafkaCode(err error) (int, bool) {
 	if errors.As(err, &known) {
 		return int(known.Code), true
 	}
-	return 7, errors.Is(err, kgo.ErrRecordTimeout)
+	return 7, errors.Is(err, kgo.ErrRecordTimeout) || errors.Is(err, context.Canceled)
 }
 
 type client struct {
@@ -25,6 +25,7 @@ type client struct {
 	options      []kgo.Opt
 	hasAcks      bool
 	endsWithPoll bool
+	cancelAfter  time.Duration
 }
 
 func (own *client) add(isWanted bool, more ...kgo.Opt) {
@@ -51,6 +52,7 @@ func newProducer(all settings) (producer, error) {
 	all.number("retries", func(retries int) { own.add(true, kgo.RecordRetries(retries)) })
 	all.time("linger.ms", func(linger time.Duration) { own.add(true, kgo.ProducerLinger(linger)) })
 	all.time("delivery.timeout.ms", func(timeout time.Duration) { own.add(true, kgo.RecordDeliveryTimeout(timeout)) })
+	all.time("context.cancel.ms", func(after time.Duration) { own.cancelAfter = after })
 	all.time("transaction.timeout.ms", func(timeout time.Duration) { own.add(true, kgo.TransactionTimeout(timeout)) })
 	return own, own.open(all)
 }
@@ -60,7 +62,13 @@ func (own *client) send(record outgoing) error {
 	for _, each := range record.headers {
 		message.Headers = append(message.Headers, kgo.RecordHeader{Key: each.name, Value: each.value})
 	}
-	own.Produce(ctx, message, func(stored *kgo.Record, err error) {
+	sendContext := ctx
+	if own.cancelAfter > 0 {
+		cancellable, cancel := context.WithCancel(ctx)
+		time.AfterFunc(own.cancelAfter, cancel)
+		sendContext = cancellable
+	}
+	own.Produce(sendContext, message, func(stored *kgo.Record, err error) {
 		if !own.hasAcks {
 			stored.Offset = -1
 		}
