@@ -10,8 +10,8 @@ Settings = dict[str, str | int | bool]
 FAMILIES = [
     ["java 4.3.1", "java 3.7.1", "java 2.8.2"],
     ["java 4.3.1"],
-    ["spring 3.7.1"],
-    ["confluent-kafka 2.16.2"],
+    ["spring 3.7.1", "spring-cloud-stream 4.3.1", "quarkus 4.3.1"],
+    ["confluent-kafka 2.16.2", "confluent-js 1.11.1"],
     ["kafka-python 3.0.13", "kafka-python 2.3.3", "kafka-python 2.0.6"],
     ["aiokafka 0.15.0"],
     ["sarama 1.62.0"],
@@ -19,6 +19,8 @@ FAMILIES = [
     ["franz-go 1.22.5"],
     ["kafkajs 2.2.4", "nestjs 10.4.15"],
 ]
+JAVA = ("java", "spring", "spring-cloud-stream", "quarkus")
+JAVASCRIPT = ("kafkajs", "nestjs", "confluent-js")
 LEADER = "leader-of:orders-0"
 COORDINATOR = "leader-of:__consumer_offsets-0"
 
@@ -44,6 +46,8 @@ class Case:
     processing_ms: int = 0
     members: int = 1
     life_seconds: int = 0  # after which a client shuts down and a new one starts; 0: never
+    awaits_sends: bool = False
+    copies: bool = False  # The consumer copies each record, in one transaction with its offset.
     fails_every: int = 0  # The handler throws once in this many records; 0: never.
 
     @property
@@ -60,6 +64,8 @@ class Case:
                 yield dataclasses.replace(self, settings=rest)
         if self.life_seconds:
             yield dataclasses.replace(self, life_seconds=0)
+        if self.awaits_sends:
+            yield dataclasses.replace(self, awaits_sends=False)
         if self.fails_every:
             yield dataclasses.replace(self, fails_every=0)
         if self.members > 1:
@@ -72,10 +78,12 @@ def is_valid(name: str, settings: Settings) -> bool:
     """Whether the library starts with these settings."""
     is_transactional = "transactional.id" in settings
     is_idempotent = settings.get("enable.idempotence", name == "franz-go" or is_transactional)
-    acks = settings.get("acks", 1 if name == "sarama" else -1)
+    acks = settings.get("acks", 1 if name in ("sarama", "spring-cloud-stream", "quarkus") else -1)
     if (is_idempotent and (acks != -1 or settings.get("retries") == 0)) or (is_transactional and not is_idempotent):
         return False
-    needs_request_timeout = name in ("java", "spring", "kafka-python") and "delivery.timeout.ms" in settings
+    if "context.cancel.ms" in settings and "delivery.timeout.ms" in settings:
+        return False
+    needs_request_timeout = name in (*JAVA, "kafka-python") and "delivery.timeout.ms" in settings
     is_server_side = settings.get("group.protocol") == "consumer" and "session.timeout.ms" in settings
     return not is_server_side and not (needs_request_timeout and "request.timeout.ms" not in settings)
 
@@ -83,7 +91,7 @@ def is_valid(name: str, settings: Settings) -> bool:
 def options_of(library: str, role: str) -> dict[str, list[str | int | bool]]:
     """Returns the settings that the library's driver can set, under the Java client's names."""
     name = library.partition(" ")[0]
-    is_java = name in ("java", "spring")
+    is_java = name in JAVA
     is_old = library == "kafka-python 2.0.6"
     options: dict[str, tuple[bool, list[str | int | bool]]]
     if role == "produce":
@@ -94,13 +102,15 @@ def options_of(library: str, role: str) -> dict[str, list[str | int | bool]]:
             "request.timeout.ms": (is_java or name in ("kafka-python", "aiokafka"), [3000, 10000]),
             "delivery.timeout.ms": (is_java or (name in ("confluent-kafka", "kafka-python", "franz-go") and not is_old),
                                     [15000]),
-            "linger.ms": (name not in ("sarama", "franz-go", "kafkajs", "nestjs"), [10, 500]),
-            "transactional.id": (name not in ("kafka-go", "nestjs") and not is_old, ["orders"]),
+            "context.cancel.ms": (name == "franz-go", [2000, 15000]),
+            "linger.ms": (name not in ("sarama", "franz-go", *JAVASCRIPT), [10, 500]),
+            "transactional.id": (name not in ("kafka-go", "nestjs", "spring-cloud-stream", "quarkus") and not is_old,
+                                 ["orders"]),
         }
     else:
         options = {
             "auto.offset.reset": (True, ["earliest", "earliest", "latest"]),
-            "enable.auto.commit": (name not in ("spring", "kafkajs", "nestjs"), [False]),
+            "enable.auto.commit": (name not in ("spring", "spring-cloud-stream", *JAVASCRIPT), [False]),
             "session.timeout.ms": (True, [10000, 20000]),
             "max.poll.interval.ms": (is_java or name in ("confluent-kafka", "kafka-python", "aiokafka"), [45000]),
             "max.poll.records": (is_java or name == "kafka-python", [10]),
@@ -143,9 +153,11 @@ def draw_case(seed: int) -> Case:
     if draw.random() < 0.08:
         case = dataclasses.replace(case, life_seconds=25 if role == "produce" else 50)
     if role == "produce":
-        return case
+        return dataclasses.replace(case, awaits_sends=draw.random() < 0.15)
     members = draw.choice([1, 2]) if case.partitions > 1 else 1
     case = dataclasses.replace(case, members=members, processing_ms=draw.choice([20, 20, 200]))
+    if library == "java 4.3.1" and draw.random() < 0.2:
+        return dataclasses.replace(case, copies=True, life_seconds=0, processing_ms=20)
     if draw.random() < 0.2:  # In a backlog all records arrive at once, and the handler is slow.
         return dataclasses.replace(case, count=draw.choice([60, 120]), every_ms=1, processing_ms=1000,
                                    faults=faults[:draw.choice([0, 1])])

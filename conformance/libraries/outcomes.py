@@ -96,10 +96,26 @@ def of_consumer(in_time: list[Event]) -> Outcome:
                    stall=longest_gap([at for at, _ in processed]))
 
 
+def of_copier(in_time: list[Event]) -> Outcome:
+    """Counts the committed copies, because a transaction that aborts may process a record again."""
+    audited = [each for each in of_kind(in_time, "client.record-delivered") if each["fields"]["group"] == "audit"]
+    copies = {place_of(each): each["fields"]["value_digest"] for each in audited}
+    originals = {each["fields"]["value_digest"]: place_of(each) for each in of_kind(in_time, "client.record-acknowledged")
+                 if each["fields"]["partition"].startswith("orders")}
+    copied = {originals[digest] for digest in copies.values() if digest in originals}
+    last = dict(sorted(copied))
+    missed = set(originals.values()) - copied
+    lost = sum(offset < last.get(partition, -1) for partition, offset in missed)
+    return Outcome(lost=lost, duplicated=len(copies) - len(set(copies.values())), failed=len(missed) - lost,
+                   rebalances=of_consumer(in_time).rebalances, stall=longest_gap([each["at_ns"] for each in audited]))
+
+
 def measure(case: Case, seed: int, runtime: str = "model") -> Outcome:
-    events = events_of(scenario_of(case, runtime), seed, KINDS, case.library if runtime == "real" else "")
+    events = events_of(scenario_of(case, runtime), seed, KINDS, case.library if runtime == "real" and not case.copies else "")
     began = next(each["at_ns"] for each in of_kind(events, "run.phase-began") if each["fields"]["phase"] == "load")
     in_time = [each for each in events if each["at_ns"] <= began + SECONDS * 10**9]
+    if case.copies:
+        return of_copier(in_time)
     return of_producer(case, in_time, events) if case.role == "produce" else of_consumer(in_time)
 
 

@@ -46,6 +46,11 @@ def fault_tables(fault: Fault, client: str) -> str:
     return text
 
 
+def auditor_of(topic: str) -> str:
+    return table("workload", type="consume", topics=[topic], group="audit",
+                 properties="metadata.max.age.ms=5000\nfetch.max.wait.ms=2000\nisolation.level=read_committed")
+
+
 def scenario_of(case: Case, runtime: str) -> str:
     """`runtime` is "model" or "real", and only the case's own client gets it."""
     brokers = ("default.replication.factor=3\nmin.insync.replicas=2\noffsets.topic.num.partitions=1\n"
@@ -63,15 +68,18 @@ properties = {json.dumps(brokers)}
            "properties": "\n".join(f"{name}={str(value).lower()}" for name, value in case.settings.items())}
     life = f"{case.life_seconds}s"
     if case.role == "produce":
-        text += table("workload", **records, **own, life=life)
-        text += table("workload", type="consume", topics=["orders"], group="audit",
-                      properties="metadata.max.age.ms=5000\nfetch.max.wait.ms=2000\nisolation.level=read_committed")
+        text += table("workload", **records, **own, life=life, awaits_sends=case.awaits_sends) + auditor_of("orders")
     else:
         text += table("workload", **records, after=f"{FIRST_RECORD_SECONDS}s",
                       properties="request.timeout.ms=3000\nmetadata.max.age.ms=5000")
+        if case.copies:  # Only the Java client of `setup` can do that, so the workload names no library.
+            del own["library"]
+            own |= {"to": "copies", "producer_properties": "transactional.id=copier"}
         text += table("workload", type="consume", topics=["orders"], group="billing", members=case.members,
                       processing=f"{case.processing_ms}ms", per_record=True, stay=life,
                       fails_every=case.fails_every, **own)
+        if case.copies:
+            text += table("topic", name="copies") + auditor_of("copies")
     # A run heals its faults when all producers have finished. This one never finishes.
     text += table("workload", type="produce", topic="ticks", every="100s")
     client = "producer-1" if case.role == "produce" else "consumer-1"

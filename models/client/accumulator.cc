@@ -92,8 +92,7 @@ LOGQUAKE_HOT std::int64_t Accumulator::append(SendId send, const TopicPartition&
 }
 
 std::deque<BatchId>::const_iterator Accumulator::next_in(const Queue& queue) const {
-  if (!config_.client.library->retries_independently || config_.enable_idempotence)
-    return queue.batches.begin();
+  if (!config_.client.library->retries_independently) return queue.batches.begin();
   return std::ranges::min_element(queue.batches, {}, [this](BatchId id) {
     return std::max(batches_.at(id).created, batches_.at(id).not_before);
   });
@@ -222,7 +221,7 @@ AccumulatorEffects Accumulator::on_error(BatchId id, ErrorCode error, Offset log
   queues_[batch.partition].is_muted = false;
   if (error == ErrorCode::duplicate_sequence_number) return on_success(id, no_offset, no_timestamp);
   AccumulatorEffects effects;
-  effects.refresh_metadata = refreshes_metadata(error);
+  effects.refresh_metadata = library.refreshes_metadata_after(error);
   if (error == ErrorCode::message_too_large && batch.count() > 1) {
     split(batch);
     return effects;
@@ -231,7 +230,8 @@ AccumulatorEffects Accumulator::on_error(BatchId id, ErrorCode error, Offset log
   const bool has_time = is_held(batch) ||
                         (library.expires_on_failure_only && config_.enable_idempotence) ||
                         (now - batch.created < config_.delivery_timeout && retries_left);
-  const bool may_retry = config_.enable_idempotence
+  if (library.numbers_each_attempt && batch.has_sequence()) sequences_.take_back(batch);
+  const bool may_retry = batch.has_sequence()
                              ? has_time && sequences_.may_retry(batch, error, log_start_offset)
                              : has_time && is_retriable(error);
   if (may_retry) {

@@ -142,6 +142,8 @@ void settle_idempotence(Settings& settings, ProducerConfig& config) {
   conflict(config.max_in_flight > 5, "max.in.flight.requests.per.connection",
            "Must set max.in.flight.requests.per.connection to at most 5 to use the idempotent "
            "producer.");
+  if (config.enable_idempotence && config.client.library->numbers_each_attempt)
+    config.max_in_flight = 1;
 }
 
 void settle_delivery_timeout(Settings& settings, ProducerConfig& config) {

@@ -86,6 +86,11 @@ std::string BatchRetried::sentence() const {
                 name_of(error));
 }
 
+std::string SequenceReused::sentence() const {
+  return format("{} gives sequence {} of {}, which a failed request had, to other records", client,
+                sequence, partition);
+}
+
 std::string RecordDelivered::sentence() const {
   return format("{} reads offset {} of {}", client, offset, partition);
 }

@@ -93,6 +93,17 @@ struct BatchRetried {
   std::string sentence() const;
 };
 
+/// The producer sends records under a sequence number that a failed request had for other records.
+struct SequenceReused {
+  static constexpr std::string_view kind = "client.sequence-reused";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string client{};
+  TopicPartition partition{};
+  std::int32_t sequence = no_sequence;
+  LOGQUAKE_FIELDS(client, partition, sequence);
+  std::string sentence() const;
+};
+
 /// The producer has an identity, or a new epoch of its own making.
 struct ProducerIdentified {
   static constexpr std::string_view kind = "client.producer-identified";
@@ -221,7 +232,7 @@ struct SettingUnknown {
 
 /// All that this file declares.
 using ClientFacts = sim::FactList<ProducerStarted, RecordSent, RecordAcknowledged, RecordFailed,
-                                  BatchRetried, ProducerIdentified, RecordDelivered,
+                                  BatchRetried, SequenceReused, ProducerIdentified, RecordDelivered,
                                   OffsetCommitted, OffsetCommitFailed, PartitionsAssigned,
                                   PartitionsRevoked, PositionSet, BrokersLearnt, SettingUnknown>;
 

@@ -6,6 +6,7 @@
 
 #include "models/client/fake_broker.h"
 #include "models/client/producer.h"
+#include "models/protocol/init_producer_id.h"
 #include "models/protocol/produce.h"
 #include "models/protocol/wire/record_batch.h"
 
@@ -17,9 +18,14 @@ class Library : public ::testing::Test {
  protected:
   Library() {
     cluster_.topics["t"] = {{BrokerId{1}, LeaderEpoch{0}}};
+    cluster_.on<InitProducerIdRequest>([](const InitProducerIdRequest&, BrokerId) {
+      return InitProducerIdResponse{0, ErrorCode::none, ProducerId{1}, ProducerEpoch{0}};
+    });
     cluster_.on<ProduceRequest>([this](const ProduceRequest& request, BrokerId) {
       const auto batch = wire::decode(request.topic_data.at(0).partition_data.at(0).records.view());
       sizes_.push_back(batch->records.size());
+      sequences_.push_back(batch->header.base_sequence);
+      values_.emplace_back(text_of(*batch->records.front().record.value));
       ProducePartitionResult result{.index = 0, .base_offset = log_end_};
       if (sizes_.size() <= errors_.size()) {
         result.error_code = errors_[sizes_.size() - 1];
@@ -41,9 +47,10 @@ class Library : public ::testing::Test {
     run_client(simulation_, [&](sim::Node& node) {
       auto producer = Producer::create(node, config).value();
       for (int number = 0; number < count; ++number) {
-        producer.send({.topic = "t", .value = to_bytes("v")}, [&offsets](const auto& outcome) {
-          offsets.push_back(outcome ? outcome->offset.value() : -1);
-        });
+        producer.send({.topic = "t", .value = to_bytes(std::to_string(number))},
+                      [&offsets](const auto& outcome) {
+                        offsets.push_back(outcome ? outcome->offset.value() : -1);
+                      });
         node.sleep_for(30ms);
       }
       producer.flush();
@@ -56,6 +63,8 @@ class Library : public ::testing::Test {
   FakeCluster cluster_{simulation_};
   std::vector<ErrorCode> errors_;
   std::vector<std::size_t> sizes_;  // the records of each request
+  std::vector<std::int32_t> sequences_;
+  std::vector<std::string> values_;  // the first of each request
   Offset log_end_{0};
   Instant finished_{};
 };
@@ -72,6 +81,15 @@ TEST_F(Library, JavaRetriesABatchAsItWas) {
 
   EXPECT_EQ(send(3, "java-4", {}), (std::vector<std::int64_t>{0, 1, 2}));
   EXPECT_EQ(sizes_, (std::vector<std::size_t>{1, 1, 2}));
+}
+
+TEST_F(Library, KafkaJsGivesTheSequenceOfAFailedRequestToTheNextRecord) {
+  errors_ = {ErrorCode::not_enough_replicas};
+
+  send(2, "kafkajs", {{"enable.idempotence", "true"}});
+
+  EXPECT_EQ(sequences_, (std::vector<std::int32_t>{0, 0, 1}));
+  EXPECT_EQ(values_, (std::vector<std::string>{"0", "1", "0"}));
 }
 
 TEST_F(Library, LibrdkafkaCountsNoRetryForAFormerLeader) {

@@ -36,6 +36,7 @@ struct ProducerBatch {
   ProducerEpoch producer_epoch = no_producer_epoch;
   std::int32_t base_sequence = no_sequence;
   bool was_renumbered = false;
+  bool reuses_sequence = false;  // Another batch was sent with it, and has given it back.
 
   // Compression.
   std::int64_t plain_bytes = 0;  // of its records

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "models/client/facts.h"
 #include "models/client/library_behaviour.h"
 #include "models/client/probes.h"
 #include "models/client/producer_core.h"
@@ -13,10 +14,10 @@
 namespace logquake::kafka {
 namespace {
 
-bool asks_for_metadata(const ProduceResponse& response) {
-  return std::ranges::any_of(response.responses, [](const auto& topic) {
-    return std::ranges::any_of(topic.partition_responses, [](const auto& each) {
-      return refreshes_metadata(each.error_code);
+bool asks_for_metadata(const ProduceResponse& response, const LibraryBehaviour& library) {
+  return std::ranges::any_of(response.responses, [&library](const auto& topic) {
+    return std::ranges::any_of(topic.partition_responses, [&library](const auto& each) {
+      return library.refreshes_metadata_after(each.error_code);
     });
   });
 }
@@ -144,6 +145,11 @@ void ProducerCore::transmit(Link& link, BrokerConnection& connection,
                             const std::vector<BatchId>& batches) {
   auto request = request_of(batches);
   node_.set_cause(sent_first(*accumulator_.find(batches.front())));
+  for (const auto id : batches) {
+    if (const auto& batch = *accumulator_.find(id); batch.reuses_sequence)
+      node_.record(
+          client::SequenceReused{config_.client.client_id, batch.partition, batch.base_sequence});
+  }
   if (config_.acks == 0) {
     const auto sent = connection.send_unanswered(std::move(request));
     for (const auto id : batches) {
@@ -189,7 +195,7 @@ void ProducerCore::receive_from(Link& link) {
       on_broken(request, client_error(response.error()).code);
       if (library.counts_broken_connections) charge_waiting_batches(link);
     }
-    if (!response || asks_for_metadata(*response)) hold_until_refresh(link);
+    if (!response || asks_for_metadata(*response, library)) hold_until_refresh(link);
     if (library.expires_whole_partitions || library.ends_requests_at_expiry)
       lifecycle_.notify_all();
     link.work.notify_all();

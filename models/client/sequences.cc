@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <utility>
 
 #include "models/protocol/wire/record_batch.h"
 #include "sim/base/check.h"
@@ -97,8 +98,17 @@ void Sequences::assign(ProducerBatch& batch, Batches& batches) {
   batch.producer_id = partition.producer_id;
   batch.producer_epoch = partition.producer_epoch;
   batch.base_sequence = partition.next_sequence;
+  const auto former_owner = std::exchange(partition.former_owner, {});
+  batch.reuses_sequence = former_owner != BatchId{} && former_owner != batch.id;
   partition.next_sequence = wire::sequence_after(partition.next_sequence, batch.count());
   partition.in_flight.push_back(batch.id);
+}
+
+void Sequences::take_back(ProducerBatch& batch) {
+  auto& partition = partitions_[batch.partition];
+  partition.next_sequence = std::exchange(batch.base_sequence, no_sequence);
+  partition.former_owner = batch.id;
+  forget(batch);
 }
 
 void Sequences::track(const ProducerBatch& batch, const Batches& batches) {

@@ -60,6 +60,8 @@ class Sequences {
   /// The batch is given up. `was_rejected`: the broker answered so, and its retries had not run
   /// out.
   void on_failed(const ProducerBatch& batch, ErrorCode error, bool was_rejected);
+  /// The batch has failed, and the next one to be sent gets its sequence.
+  void take_back(ProducerBatch& batch);
   /// The batch is replaced by its pieces.
   void forget(const ProducerBatch& batch);
   /// The batch expired and may be in the log (K-PRD-27).
@@ -76,6 +78,7 @@ class Sequences {
     Offset last_acknowledged_offset = no_offset;
     std::vector<BatchId> in_flight{};  // by sequence; those that wait for a retry included
     bool is_unresolved = false;
+    BatchId former_owner{};  // of next_sequence; zero: none
   };
   bool is_next(const Partition& partition, std::int32_t sequence) const;
   bool is_stale(const Partition& partition) const;

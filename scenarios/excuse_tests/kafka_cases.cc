@@ -59,6 +59,20 @@ workload = [{ type = "produce", topic = "orders", count = 20 }]
 fault = [{ at = "5s", wipe_disk.node = "broker-1" }, { at = "30s", restart.node = "broker-1" }]
 )";
 
+const std::string concurrent_sends = R"(
+length = "60s"
+topic = [{ name = "orders" }]
+cluster.properties = "default.replication.factor=3"
+fault = [{ at = "5s", invoke = { action = "fail-requests", argument = "Produce drop=response count=1" } }]
+[[workload]]
+type = "produce"
+topic = "orders"
+every = "100ms"
+count = 100
+library = "kafkajs"
+properties = "enable.idempotence=true"
+)";
+
 const std::string wiped_gossip = R"(
 length = "5s"
 settle = "200s"
@@ -127,6 +141,7 @@ std::vector<ExcuseCase> kafka_cases() {
        without<kafka::OffsetExpired>()},
       {"kafka.retry-without-idempotence", {"kafka-duplicates"}, idempotent},
       {"kafka.overtaking-retry", {"groups-swarm", 700052}, idempotent},
+      {"kafka.reused-sequence", {concurrent_sends}, without<client::SequenceReused>()},
       {"kafka.forgotten-sequence", {"replication-swarm", 700894}, without<kafka::ProduceRefused>()},
       {"kafka.unknown-producer",
        {races + "unknown-producer", 86},

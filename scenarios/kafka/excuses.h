@@ -111,6 +111,13 @@ inline constexpr Excuse renumbered_batch{
     .when = "an idempotent producer renumbered its batches after one failed permanently",
     .covers = "records of that partition that were in flight when the batch failed",
     .harms = {Harm::duplicates}};
+inline constexpr Excuse reused_sequence{
+    .name = "kafka.reused-sequence",
+    .clause = "K-PRD-22",
+    .allowed_by = "concurrent sends in KafkaJS",
+    .when = "an idempotent producer gave the sequence number of a failed request to other records",
+    .covers = "records of that partition that were in flight at that time",
+    .harms = {Harm::loss, Harm::duplicates, Harm::reordering}};
 inline constexpr Excuse forgotten_sequence{
     .name = "kafka.forgotten-sequence",
     .clause = "K-LOG-49",
@@ -353,6 +360,7 @@ inline constexpr std::array of_kafka{&acks_1,
                                      &retry_without_idempotence,
                                      &overtaking_retry,
                                      &renumbered_batch,
+                                     &reused_sequence,
                                      &forgotten_sequence,
                                      &unknown_producer,
                                      &begins_at_latest,

@@ -171,6 +171,8 @@ const char* kafka_explanation(const Symptom& symptom) {
     return remedies::make_idempotent;
   if (remedies::has_cause(symptom, {causes::shared_transactional_id, causes::shared_instance_id}))
     return "Give each instance an id of its own, which it keeps over restarts.";
+  if (remedies::has_cause(symptom, {excuses::reused_sequence}))
+    return "Await each send before the next one. `awaits_sends = true` in the workload tries that.";
   if (remedies::has_cause(symptom, {causes::added_partitions}))
     return "Adding partitions moves keys. Let the consumers catch up first, or write to a new "
            "topic.";

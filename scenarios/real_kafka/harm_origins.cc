@@ -32,6 +32,7 @@ bool is_decided_by_client(std::string_view entry) {
                            excuses::retry_without_idempotence.name,
                            excuses::overtaking_retry.name,
                            excuses::renumbered_batch.name,
+                           excuses::reused_sequence.name,
                            excuses::no_offset_reset.name,
                            causes::moved_offsets.name,
                            causes::rewind.name,

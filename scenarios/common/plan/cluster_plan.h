@@ -49,6 +49,7 @@ struct ProduceWorkload {
   Duration pause = 3s;
   /// Then it closes its producer, whatever is under way, and goes on with a new one; zero: never.
   Duration life{};
+  bool awaits_sends = false;  // A round begins only when all earlier sends have a result.
   // With a transactional.id.
   std::int64_t per_transaction = 5;  // rounds
   std::int64_t abort_every = 0;      // transactions; zero: none is aborted on purpose

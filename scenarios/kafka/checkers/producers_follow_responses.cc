@@ -29,7 +29,8 @@ class ProducersFollowResponses : public StepChecker {
     event.subscribe_to<kafka::RequestIssued, kafka::ResponseTaken, client::RecordSent,
                        client::RecordAcknowledged, client::RecordFailed, client::TransactionBegan,
                        client::TransactionEnding, client::TransactionEnded,
-                       client::TransactionFailed, client::ProducerIdentified, sim::NodeStarted>();
+                       client::TransactionFailed, client::ProducerIdentified,
+                       client::SequenceReused, sim::NodeStarted>();
     if (const auto* issued = event.as<kafka::RequestIssued>()) {
       issue(*issued, {event, findings, "producer", issued->client});
     } else if (const auto* taken = event.as<kafka::ResponseTaken>()) {
@@ -40,6 +41,8 @@ class ProducersFollowResponses : public StepChecker {
       begin(*began, {event, findings, "producer", began->client});
     } else if (const auto* failed = event.as<client::RecordFailed>()) {
       fail(*failed, event.node);
+    } else if (const auto* reused = event.as<client::SequenceReused>()) {
+      note_trouble(reused->client, event.node);
     } else if (event.as<sim::NodeStarted>() != nullptr) {
       std::erase_if(open_, [&](const Open& each) { return each.node == event.node; });
     } else if (!transactions_.empty()) {
@@ -247,11 +250,15 @@ class ProducersFollowResponses : public StepChecker {
 
   // ---- the application's view ----
 
-  void fail(const client::RecordFailed& fact, sim::NodeId node) {
+  void note_trouble(const std::string& client, sim::NodeId node) {
     for (auto at = producers_.lower_bound({node, kafka::no_producer_id});
          at != producers_.end() && at->first.first == node; ++at) {
-      if (at->second.client == fact.client) at->second.troubled = at->second.granted;
+      if (at->second.client == client) at->second.troubled = at->second.granted;
     }
+  }
+
+  void fail(const client::RecordFailed& fact, sim::NodeId node) {
+    note_trouble(fact.client, node);
     if (auto* transaction = transaction_of(fact.session)) {
       transaction->sends.erase(fact.send);
       transaction->has_failed = true;

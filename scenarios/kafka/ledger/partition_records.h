@@ -119,8 +119,9 @@ class PartitionRecords {
   std::int16_t replicas = 0;
   std::int16_t last_acks = 0;  // of the last produce request that the leader answered
   bool has_retries = false;
-  std::set<Instant> retries;         // of simulated producers
-  std::set<Instant> sequence_gaps;   // when one of them had a reason to raise its epoch
+  std::set<Instant> retries;           // of simulated producers
+  std::set<Instant> sequence_gaps;     // when one of them had a reason to raise its epoch
+  std::set<Instant> reused_sequences;  // when one of them gave a sequence to other records
   bool survives_power_loss = false;  // with eligible leader replicas, until a last-resort election
   Phrase early_expiry;               // the reason for the first record that has_expired_early
   bool has_reused_offsets = false;

@@ -9,7 +9,8 @@
 namespace logquake::scenario::ledger {
 namespace {
 
-bool was_in_flight_at(const StoredRecord& record, const std::set<Instant>& times) {
+template <class Send>
+bool was_in_flight_at(const Send& record, const std::set<Instant>& times) {
   const auto first = times.lower_bound(record.sent);
   return first != times.end() && *first <= record.at;
 }
@@ -24,6 +25,7 @@ AllowedBy RecordFates::why_stored_late(RecordNumber number) const {
       records.follows_deleted ? records.has_retries : was_in_flight_at(record, records.retries);
   if (!was_retried) return causes::none;
   if (record.producer < 0) return excuses::retry_without_idempotence;
+  if (was_in_flight_at(record, records.reused_sequences)) return excuses::reused_sequence;
   // A broker takes any sequence number in a new epoch, or after it has lost the producer's state.
   const bool may_overtake =
       was_in_flight_at(record, records.sequence_gaps) || records.follows_deleted ||
@@ -82,7 +84,8 @@ void RecordFates::find_retries() {
     for (sim::EventId taken; each != last;) {
       const auto& copy = records[each->second];
       const bool is_other_send = record.producer >= 0 && copy.producer == record.producer &&
-                                 copy.sequence != record.sequence;
+                                 copy.sequence != record.sequence &&
+                                 !was_in_flight_at(record, records.reused_sequences);
       if (is_other_send || copy.transaction != record.transaction || copy.fact == taken) {
         ++each;
         continue;
@@ -133,6 +136,11 @@ Outcome RecordFates::outcome(RecordNumber number) const {
 Outcome RecordFates::outcome(const UnstoredSend& send, Instant now) const {
   if (records_->is_deleted || (records_->follows_deleted && send.acks != 0))
     return {Column::removed, excuses::deleted_topic, Phrase("the topic was deleted")};
+  if (send.acks != 0 && was_in_flight_at(send, records_->reused_sequences))
+    return {Column::lost, excuses::reused_sequence,
+            Phrase("they had the sequence number of a stored record, so the broker took them for "
+                   "its retry"),
+            send.fact};
   if (send.acks != 0)
     return {Column::lost, causes::none, Phrase("no broker ever appended them"), send.fact};
   return brokers_->why_unstored(*records_, send, now);
@@ -165,6 +173,9 @@ Outcome RecordFates::why_stored_twice(RecordNumber number) const {
         Phrase("the producer got no acknowledgement and sent them again; both copies are stored"),
         copy.fact};
   }
+  if (record.producer == copy.producer && record.sequence != copy.sequence)
+    return {Column::duplicated, excuses::reused_sequence,
+            Phrase("the producer sent them again under another sequence number"), copy.fact};
   if (record.producer != copy.producer) {
     const bool has_same_id = record.producer / 0x10000 == copy.producer / 0x10000;
     if (has_same_id && record.session != 0 && !record.transaction &&

@@ -60,12 +60,13 @@ inline void Topics::read_fact(const sim::TraceEvent& event) {
   event.subscribe_to<
       kafka::BatchAppended, kafka::client::RecordAcknowledged, kafka::HighWatermarkAdvanced,
       kafka::client::RecordSent, kafka::ProduceAcknowledged, BatchAcknowledgedOutside,
-      kafka::client::BatchRetried, kafka::ProduceRefused, kafka::kraft::MetadataChanged,
-      kafka::BecameLeader, kafka::ReplicaDeleted, kafka::client::RecordFailed, sim::FaultStruck,
-      kafka::IsrShrank, kafka::IsrExpanded, kafka::LeaderElected, sim::NodeCrashed,
-      sim::NodeLostPower, sim::NodeExited, kafka::TopicDeleted, kafka::DeletionOrdered,
-      kafka::client::TransactionBegan, kafka::client::TransactionEnding,
-      kafka::client::TransactionEnded, kafka::client::TransactionFailed, kafka::SegmentDeleted>();
+      kafka::client::BatchRetried, kafka::client::SequenceReused, kafka::ProduceRefused,
+      kafka::kraft::MetadataChanged, kafka::BecameLeader, kafka::ReplicaDeleted,
+      kafka::client::RecordFailed, sim::FaultStruck, kafka::IsrShrank, kafka::IsrExpanded,
+      kafka::LeaderElected, sim::NodeCrashed, sim::NodeLostPower, sim::NodeExited,
+      kafka::TopicDeleted, kafka::DeletionOrdered, kafka::client::TransactionBegan,
+      kafka::client::TransactionEnding, kafka::client::TransactionEnded,
+      kafka::client::TransactionFailed, kafka::SegmentDeleted>();
   if (const auto* appended = event.as<kafka::BatchAppended>()) {
     auto* records = appended->as_leader ? partition(appended->partition) : nullptr;
     if (records == nullptr) return;
@@ -101,6 +102,8 @@ inline void Topics::read_fact(const sim::TraceEvent& event) {
     if (retried->error == kafka::ErrorCode::out_of_order_sequence_number ||
         retried->error == kafka::ErrorCode::unknown_producer_id)
       records->sequence_gaps.insert(event.at);
+  } else if (const auto* reused = event.as<kafka::client::SequenceReused>()) {
+    if (auto* records = partition(reused->partition)) records->reused_sequences.insert(event.at);
   } else if (const auto* refused = event.as<kafka::ProduceRefused>()) {
     // The producer splits such a batch and sends the pieces, even with retries=0 (K-PRD-14).
     auto* records = partition(refused->partition);

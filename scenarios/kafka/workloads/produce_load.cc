@@ -37,6 +37,8 @@ std::vector<KeyChoice> produce_keys() {
       duration_key("pause", usual.pause, "length of the pause after a `burst`"),
       duration_key("life", usual.life,
                    "how long a producer is used before the application replaces it; 0: forever"),
+      boolean_key("awaits_sends", usual.awaits_sends,
+                  "whether the application waits for the results of a round before the next one"),
       number_key("per_transaction", 1, most_rounds, format("{}", usual.per_transaction),
                  "with a `transactional.id`: rounds in each transaction"),
       number_key("abort_every", 0, most_rounds, "0",
@@ -106,6 +108,7 @@ void read_produce(TableReader& parameters, KafkaPlan& plan, DatabaseUsers&) {
   workload.burst = parameters.integer("burst", 0, 0, most_rounds);
   workload.pause = parameters.duration("pause", workload.pause);
   workload.life = parameters.duration("life", workload.life);
+  workload.awaits_sends = parameters.boolean("awaits_sends", workload.awaits_sends);
   const auto profile = read_profile(parameters, plan.cluster);
   workload.library = parameters.text("library");
   workload.config = read_producer(parameters, plan.cluster,

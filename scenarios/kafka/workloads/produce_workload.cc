@@ -108,6 +108,7 @@ class ProducingClient {
         send_step(turns_.task());
       } else {
         send_own_round();
+        if (workload_.awaits_sends) producer_->flush();
       }
     }
     commit();

@@ -15,7 +15,9 @@ class TransactionLoop {
       : node_(node), progress_(progress), is_used_(config.contains("transactional.id")) {}
 
   bool is_used() const { return is_used_; }
+  /// This aborts a transaction that an earlier producer has left open.
   void init(WorkloadProducer& producer) {
+    is_open_ = false;
     if (is_used_) require(patiently([&] { return producer.init_transactions(); }));
   }
   /// Unless one is open.

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <map>
+#include <tuple>
 #include <utility>
 
 #include "models/client/facts.h"
@@ -113,6 +114,9 @@ class RealProducer : public DrivenProducer {
   struct Partition {
     std::int64_t newest_send = 0;  // that a request has had
     kafka::ErrorCode error{};      // of the last response
+    // The last request's batch had this producer id, epoch and sequence, and ended with this send.
+    std::tuple<kafka::ProducerId, kafka::ProducerEpoch, std::int32_t> last_numbers{};
+    std::int64_t last_send = 0;
   };
 
   kafka::Outcome<> transact(std::string_view verb, bool is_fatal, const DriverWords& words = {}) {
@@ -138,6 +142,7 @@ class RealProducer : public DrivenProducer {
     if (!batch) return;
     auto& partition = partitions_[name];
     bool is_retry = false;
+    std::int64_t last_send = 0;
     for (const auto& each : batch->records) {
       const auto key = kafka::client::digest_of(each.record.key);
       const auto value = kafka::client::digest_of(each.record.value);
@@ -151,9 +156,17 @@ class RealProducer : public DrivenProducer {
       if (open == open_.end()) open = find_in(name.partition);
       if (open == open_.end()) continue;
       open->second.partition = name;
+      last_send = open->first;
       is_retry |= open->first <= partition.newest_send;
       partition.newest_send = std::max(partition.newest_send, open->first);
     }
+    const auto& header = batch->header;
+    const std::tuple numbers(header.producer_id, header.producer_epoch, header.base_sequence);
+    const bool has_same_numbers = std::exchange(partition.last_numbers, numbers) == numbers;
+    const auto earlier_send = std::exchange(partition.last_send, last_send);
+    if (header.has_producer() && has_same_numbers && earlier_send != 0 && last_send != 0 &&
+        earlier_send != last_send)
+      node_.record(kafka::client::SequenceReused{client_, name, header.base_sequence});
     if (!is_retry) return;
     const auto error = std::exchange(partition.error, {});
     node_.record(kafka::client::BatchRetried{
