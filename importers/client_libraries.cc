@@ -45,6 +45,9 @@ constexpr LibraryRow library_rows[] = {
     {"spring spring-cloud-stream", {}, "", "enable.auto.commit=false"},
     // The Kafka binder's requiredAcks and startOffset; SmallRye's attribute acks.
     {"spring-cloud-stream", {}, "acks=1", "auto.offset.reset=earliest"},
+    // requiredAcks is 1 in the binder 5.0.0, and all in 5.0.6. Without a version, the less safe one holds.
+    {"spring-cloud-stream", {999, 0, 0}, "acks=all"},
+    {"spring-cloud-stream", {4, 2, 0}, "acks=1"},
     {"quarkus",
      {},
      "acks=1 reconnect.backoff.max.ms=10000",

@@ -13,6 +13,7 @@
 #include "importers/import_site.h"
 #include "importers/usable_topic.h"
 #include "models/broker/config_table.h"
+#include "models/broker/release.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
@@ -20,33 +21,60 @@
 namespace logquake::scenario::config {
 namespace {
 
-/// "4." for an image of Kafka 4. Beside ZooKeeper, `latest` meant an older one when the file was written.
+/// Returns the Kafka release in an image, such as "4.0", or nothing if its tag does not say.
 std::string kafka_version_of(const std::string& image, bool has_zookeeper) {
   const auto tag = captured(image, ":([^:/@]+)(?:@.*)?$");
-  const auto* of_kafka_4 = has_match(image, "confluentinc/") ? R"(^[89]\.)"
-                           : has_match(image, "debezium/")   ? R"(^(3\.[2-9]|4\.))"
-                                                             : R"((^|kafka-)4(\.|$))";
-  const bool is_latest =
-      (tag.empty() || tag == "latest") && has_match(image, "apache/|confluentinc/|bitnami");
-  return !has_zookeeper && (is_latest || has_match(tag, of_kafka_4)) ? "4." : "";
+  // Beside ZooKeeper, `latest` meant an older release when the file was written.
+  if (tag.empty() || tag == "latest")
+    return !has_zookeeper && has_match(image, "apache/|confluentinc/|bitnami")
+               ? kafka::release_names().back()
+               : "";
+  auto version = captured(tag, R"((?:kafka-|^2\.1\d-)(\d\.\d+))");
+  if (version.empty()) version = captured(tag, R"(^(\d(?:\.\d+)?)(?:\D|$))");
+  if (version.empty()) return version;
+  if (has_match(image, "confluentinc/")) {
+    // Confluent Platform 7.7 is Kafka 3.7, and 8.0 is Kafka 4.0.
+    if (version < "7") return "";
+    version[0] = static_cast<char>(version[0] - 4);
+  } else if (has_match(image, "debezium/")) {
+    // The tag is Debezium's release. Source: version.kafka in the POM of debezium-build-parent.
+    version = version < "3.0"   ? ""
+              : version < "3.1" ? "3.8"
+              : version < "3.3" ? "3.9"
+              : version < "3.6" ? "4.1"
+                                : "4.3";
+  }
+  return version;
 }
 
-/// `written` is the version or the image as the user's file has it.
+/// `version` begins with the release's numbers. `written` is what the user's file has.
 void choose_release(const std::string& version, const std::string& written,
                     const ImportSite& site) {
   const bool chooses_zookeeper = site.table.find("zookeeper") != nullptr ||
                                  site.table.find("zoo_cfg") != nullptr ||
                                  text_under(site.table, "quorum") == "zookeeper";
-  if (version.starts_with("4.") && !chooses_zookeeper) fill_in(site, "version", "4.3");
-  const std::string simulated = text_under(site.table, "version").starts_with('4') ? "4.3" : "3.7";
-  // Confluent Platform 7.7 is Kafka 3.7, and 8.3 is Kafka 4.3.
-  const auto number = !has_match(written, "confluentinc/") ? simulated
-                      : simulated == "4.3"                 ? "8.3"
-                                                           : "7.7";
+  const auto wanted = captured(version, R"(^(\d(?:\.\d)?))");
+  std::string nearest;  // A major number alone means its newest release.
+  for (const auto& name : kafka::release_names()) {
+    if (name <= wanted || (!wanted.empty() && name.starts_with(wanted))) nearest = name;
+  }
+  if (nearest > "3.7" && (nearest < "4.0" || !chooses_zookeeper)) fill_in(site, "version", nearest);
+  const auto simulated =
+      site.table.find("version") == nullptr ? "3.7" : text_under(site.table, "version");
   if (!written.empty() && text_under(site.table, "runtime") != "real" &&
-      !has_match(written, format(R"((^|:|kafka-|:2\.1\d-)\Q{}\E(\D|$))", number)))
+      (wanted.empty() || !simulated.starts_with(wanted)))
     site.problems.leave_out(
         format("Kafka {}: the model of Kafka {} stands in for it", written, simulated));
+}
+
+/// Files name the zones' label, but seldom how many there are.
+void fill_in_zones(const ClusterDefinition& cluster, const ImportSite& site) {
+  if (!cluster.is_spread || site.table.find("racks") != nullptr) return;
+  if (cluster.zones == 0 && site.table.find("zones") == nullptr)
+    site.problems.leave_out("the number of zones: 3 are assumed, and cluster.zones states it");
+  fill_in(site, "zones", std::to_string(cluster.zones == 0 ? 3 : cluster.zones));
+  if (site.table.find("rack_aware") == nullptr)
+    site.table.set("rack_aware", Value::of_boolean(cluster.has_racks)).place = site.table.place;
 }
 
 TopicDefinition as_in_production(TopicDefinition topic, const ImportSite& site) {
@@ -168,7 +196,7 @@ Settings import_development_cluster(const ConfigFile& file, const ImportSite& si
   for (const auto& path : own.files()) site.problems.note_file(path);
   if (const auto version = text_under(table, "version"); !version.empty()) {
     choose_release(version, "", site);
-    settings.set_default({"process.roles", "broker,controller", file.at});
+    if (version >= "4.0") settings.set_default({"process.roles", "broker,controller", file.at});
   }
   add_topics(cluster_in(file, *site.symbols, own).topics, file, site);
   return settings;
@@ -195,6 +223,8 @@ ClusterDefinition cluster_in(const ConfigFile& file, Symbols& symbols, Problems&
   const auto count = kafkas.empty()
                          ? container_count(with_role(file.services, Role::broker))
                          : strimzi_broker_count(kafkas.front(), file.documents, cluster.brokers.at);
+  if (file.format == kubernetes) read_zone_spread(file.documents, cluster);
+  if (!kafkas.empty()) cluster.version = kafkas.front()["spec"]["kafka"]["version"].text;
   if (count > 0) cluster.brokers.value = std::to_string(count);
   cluster.has_cluster |= count > 0 || !kafkas.empty();
   return cluster;
@@ -206,6 +236,7 @@ Settings import_cluster(const ConfigFile& file, const ImportSite& site) {
   if (file.format != ConfigFile::Format::compose)
     fill_in(site, "brokers", cluster.brokers.value, cluster.brokers.at);
   add_topics(cluster.topics, file, site);
+  fill_in_zones(cluster, site);
   const auto broker_services = with_role(file.services, Role::broker);
   const auto lacks_volume = [](const auto& each) { return each.lacks_volume; };
   const auto without_volume = std::ranges::count_if(broker_services, lacks_volume);
@@ -255,8 +286,7 @@ Settings import_cluster(const ConfigFile& file, const ImportSite& site) {
         "no KafkaNodePool in this file gives the number of brokers; the run has brokers = 3");
   }
   fill_in(site, "zookeeper", clusters.front()["spec"]["zookeeper"]["replicas"].text);
-  const auto& version = clusters.front()["spec"]["kafka"]["version"].text;
-  choose_release(version, version, site);
+  choose_release(cluster.version, cluster.version, site);
   return strimzi_broker_settings(clusters.front(), site.problems);
 }
 

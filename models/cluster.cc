@@ -108,10 +108,11 @@ void place_quorum(sim::Simulation& simulation, const Cluster& cluster, Brokers& 
   const auto quorum = std::make_shared<kafka::kraft::KraftCluster>();
   quorum->cluster_id = kafka::base64_of(kafka::Uuid{random.next(), random.next()});
   auto properties = read_properties(settings.broker_properties).values();
-  quorum->has_dynamic_voters = settings.release.is_kafka_4() &&
+  quorum->has_dynamic_voters = settings.release.is_at_least("3.9") &&
                                properties["controller.quorum.voters"].empty() &&
                                !properties["controller.quorum.bootstrap.servers"].empty();
   quorum->joins_automatically =
+      settings.release.is_at_least("4.2") &&
       lower_case(trimmed_value(properties["controller.quorum.auto.join.enable"])) == "true";
   for (auto& [node, broker] : brokers) {
     broker.kraft = quorum;
@@ -297,8 +298,10 @@ void Cluster::place_brokers(sim::Simulation& simulation) const {
   if (settings_.release.features.kraft && !brokers->empty())
     place_quorum(simulation, *this, *brokers);
   for (const auto& node : broker_nodes()) {
-    simulation.add_node(
-        node, [brokers](sim::Node& self) { kafka::run_broker(self, brokers->at(self.name())); });
+    simulation.add_node(node, [brokers, absent = settings_.absent_brokers](sim::Node& self) {
+      while (absent && absent->contains(self.name())) self.sleep_for(1s);
+      kafka::run_broker(self, brokers->at(self.name()));
+    });
   }
   auto& injector = simulation.injector();
   injector.add_action(std::string(stop_broker_action),

@@ -101,6 +101,8 @@ struct ClusterSettings {
   /// See connect::WorkerConfig::new_sources and postgres::ServerSettings::is_warming_up.
   std::shared_ptr<const std::set<std::string>> new_sources{};
   std::shared_ptr<const bool> is_warming_up{};
+  /// No broker starts on these nodes while they are in the set. It may be null.
+  std::shared_ptr<const std::set<std::string>> absent_brokers{};
 };
 
 /// What that PostgreSQL server of the cluster starts with.

@@ -108,6 +108,11 @@ Phrase sentence_of(const Trigger& trigger) {
                 event);
 }
 
+bool waits_from_boot(const FaultStep& step) {
+  const auto* on = std::get_if<OnFact>(&step.when);
+  return on != nullptr && on->from_boot;
+}
+
 std::vector<int> numbers_of(const FaultPlan& plan) {
   std::vector<int> numbers;
   int next = 0;

@@ -33,7 +33,7 @@ using FaultKinds =
                  Bridge, HubOnly, Flapping, DatagramLoss, DatagramDuplication, DatagramReordering,
                  DatagramCorruption, FailSync, DiskFull, SlowDisk, FailWrite, StallDisk, TornWrite,
                  BitRot, LostWrite, MisdirectedWrite, ClockStep, ClockDrift, ClockOffset,
-                 ClockSmear, Invoke, HealAll, Hold>;
+                 ClockSmear, Invoke, HealAll, Hold, HalfOpen>;
 
 /// One of them: to visit and to ask as the variant that it is. Copied and destroyed in fault.cc
 /// alone: a file that instantiates that for all kinds takes seconds longer to compile.
@@ -77,6 +77,7 @@ struct OnFact {
   std::optional<Ratio> each;
   Duration since{};                 // events before this time, counted like AtInstant, are ignored
   std::optional<Duration> until{};  // events from this time on are ignored
+  bool from_boot = false;           // Both times count from the start of the run instead.
 };
 /// `delay` after another step of the plan, named by its number, has struck.
 struct AfterStep {
@@ -95,6 +96,7 @@ struct FaultStep {
   /// step out of a plan changes no other's luck. Default: one more than the step before it, from 0.
   std::optional<int> number{};
 };
+bool waits_from_boot(const FaultStep& step);
 /// The steps' numbers ascend.
 struct FaultPlan {
   std::vector<FaultStep> steps;

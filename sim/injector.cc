@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/disk/disk.h"
 #include "sim/disk/disk_faults.h"
@@ -59,7 +60,11 @@ struct EachNamed {
 
 }  // namespace
 
-void Injector::arm(FaultPlan plan) {
+void Injector::arm(FaultPlan plan) { arm_steps(std::move(plan), false); }
+
+void Injector::arm_for_boot(FaultPlan plan) { arm_steps(std::move(plan), true); }
+
+void Injector::arm_steps(FaultPlan plan, bool is_boot) {
   plan_ = std::move(plan);
   settle_occurrences(plan_, simulation_.options().seed);
   numbers_ = numbers_of(plan_);
@@ -68,7 +73,7 @@ void Injector::arm(FaultPlan plan) {
   for (std::size_t at = 0; at < plan_.steps.size(); ++at) {
     const auto& step = plan_.steps[at];
     is_off_[at] = !is_in_play(step, numbers_[at], simulation_.options().seed);
-    if (is_off_[at]) continue;
+    if (is_off_[at] || waits_from_boot(step) != is_boot) continue;
     if (const auto* instant = std::get_if<AtInstant>(&step.when)) {
       simulation_.after(instant->since_start, [this, at] { fire(at, {}); });
     } else if (const auto* on = std::get_if<OnFact>(&step.when)) {
@@ -176,7 +181,9 @@ std::vector<std::string> Injector::named_by(const Fault& fault) const {
   const std::function<void(const Target&)> add = [&](const Target& target) {
     for (const NodeId id : simulation_.nodes()) {
       const Node& node = simulation_.node(id);
-      const bool is_named = node.name() == target || "all " + node.group() == target;
+      const bool is_named =
+          node.name() == target ||
+          (target.starts_with("all ") && is_member(node, std::string_view(target).substr(4)));
       if (is_named && std::find(names.begin(), names.end(), node.name()) == names.end())
         names.push_back(node.name());
     }
@@ -190,6 +197,12 @@ ChoiceKey Injector::next_choice(std::string_view label, int step) {
   const int number = std::max(step, 0);
   return {hash64(label, static_cast<std::uint64_t>(number)),
           choices_[std::pair(std::string(label), number)]++};
+}
+
+bool Injector::is_member(const Node& node, std::string_view group_or_zone) const {
+  const auto zone = zones_.find(group_or_zone);
+  return node.group() == group_or_zone ||
+         (zone != zones_.end() && contains(zone->second, node.name()));
 }
 
 std::vector<NodeId> Injector::resolve(const Target& target, int step) {
@@ -215,7 +228,7 @@ std::vector<NodeId> Injector::resolve(const Target& target, int step) {
     const std::string_view group = std::string_view(target).substr(4);
     std::vector<NodeId> members;
     for (const NodeId id : simulation_.nodes()) {
-      if (simulation_.node(id).group() == group && (!any || !is_down(id))) members.push_back(id);
+      if (is_member(simulation_.node(id), group) && (!any || !is_down(id))) members.push_back(id);
     }
     if (!any || members.empty()) return members;
     const auto key = next_choice(target, step);

@@ -38,6 +38,11 @@ class Injector {
   using Role = std::function<std::vector<NodeId>(std::string_view argument)>;
   void add_role(std::string name, Role role) { roles_[std::move(name)] = std::move(role); }
 
+  /// "all ZONE" and "any ZONE" then mean these nodes, also those that are added later.
+  void add_zone(std::string name, std::vector<std::string> nodes) {
+    zones_[std::move(name)] = std::move(nodes);
+  }
+
   /// What `invoke` faults call. Must not block. An error is told as a miss.
   using Action = std::function<Status(std::string_view argument)>;
   void add_action(std::string name, Action action) {
@@ -51,6 +56,8 @@ class Injector {
   /// Arms the plan, once, before the run. Probabilities are settled here, from the seed and the
   /// step.
   void arm(FaultPlan plan);
+  /// Before arm(), and with the same plan: arms only the steps that wait for a fact from the boot on.
+  void arm_for_boot(FaultPlan plan);
   /// Adds a step to the armed plan, and strikes it at once. Must be called outside all tasks.
   void strike_now(FaultStep step);
   const FaultPlan& plan() const { return plan_; }
@@ -93,6 +100,8 @@ class Injector {
     FactMatch match;
     std::function<void(EventId)> action;
   };
+  void arm_steps(FaultPlan plan, bool is_boot);
+  bool is_member(const Node& node, std::string_view group_or_zone) const;
   // Subscribes to the trace, if that has not been done.
   void listen();
   void on_fact(const TraceEvent& event);
@@ -111,6 +120,7 @@ class Injector {
   std::vector<StruckFault> struck_;
   std::map<std::string, Role, std::less<>> roles_;
   std::map<std::string, Action, std::less<>> actions_;
+  std::map<std::string, std::vector<std::string>, std::less<>> zones_;
   std::map<std::pair<std::string, int>, std::uint64_t>
       choices_;  // how often each "any GROUP" and each label was asked for by each step
   std::vector<Once> onces_;

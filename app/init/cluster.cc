@@ -173,6 +173,13 @@ std::string add_own_cluster(const ClusterSource& source, int brokers, Draft& dra
   if (deployment != nullptr) {
     table.parts = deployment->parts;
     table.variables = deployment->variables;
+    if (deployment->version.starts_with("4."))
+      table.alternatives.push_back(
+          {"upgraded",
+           {"true"},
+           format("{}: a new cluster is assumed; one that was upgraded from Kafka 3 keeps its old "
+                  "feature levels",
+                  deployment->name)});
     if (table.parts.front().starts_with("---"))
       table.guesses.push_back(
           format("the cluster is a copy of what {} renders; run init again after changing it",

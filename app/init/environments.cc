@@ -26,6 +26,7 @@ void count_brokers(Deployment& deployment, const Project& project) {
   auto symbols = variables_of(deployment, project);
   const auto cluster = cluster_in(deployment.file, symbols, ignored);
   deployment.has_cluster = cluster.has_cluster;
+  deployment.version = cluster.version;
   deployment.brokers = number_value<int>(cluster.brokers.value).value_or(0);
 }
 

@@ -36,6 +36,7 @@ struct Deployment {
   int brokers = 0;              // zero: not known
   bool is_development = false;  // and --environment has not selected it
   bool is_started = false;      // a Compose command names it
+  std::string version{};        // of Kafka, unless only an image's tag has it
 };
 
 inline constexpr std::string_view server_properties_files = R"((^|/)server[-_.]?\d*\.properties$)";

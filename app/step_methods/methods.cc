@@ -136,6 +136,9 @@ std::map<std::string, std::vector<Parameter>> action_parameters() {
       {"move-partition", {subject("partition"), {"brokers", "to", Type::numbers, false}}},
       {"elect-leader", {subject("partition"), option("unclean", Type::flag)}},
       {"delete-records", {subject("partition"), option("before", Type::number)}},
+      {"rolling-restart", {}},
+      {"remove-broker", {subject("broker"), option("drain", Type::flag)}},
+      {"stop-producer", {subject("node"), option("flush", Type::duration)}},
       {"set-topic", {subject("topic"), settings}},
       {"set-brokers", {subject("broker"), settings}},
       {"leads-to", {named("from"), named("to"), option("match"), option("times")}},
@@ -150,7 +153,7 @@ std::map<std::string, std::vector<Parameter>> action_parameters() {
       {"delay-request", {subject("node"), named("to"), named("for", Type::duration)}}};
   const std::map<std::string, std::vector<std::string>> with_only_a_subject{
       {"application", {"upgrade-streams"}},
-      {"broker", {"stop-broker", "unregister-broker"}},
+      {"broker", {"add-broker", "stop-broker", "unregister-broker"}},
       {"command", {"run-command"}},
       {"connector", {"restart-connector"}},
       {"controller", {"add-controller", "remove-controller"}},
@@ -160,7 +163,7 @@ std::map<std::string, std::vector<Parameter>> action_parameters() {
       {"server", {"failover", "stop-postgres"}},
       {"service", {"rewind-listeners"}},
       {"table", {"drop-table"}},
-      {"topic", {"delete-topic"}}};
+      {"topic", {"delete-topic", "reassign-topic"}}};
   for (const auto& [name, actions] : with_only_a_subject) {
     for (const auto& action : actions) all[action] = {subject(name)};
   }

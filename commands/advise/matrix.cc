@@ -113,6 +113,14 @@ Matrix::Matrix(Experiments& experiments, std::uint64_t seed)
       restart(rolling, node, std::exchange(when, when + gap));
     add(component.name, "rolling restart", rolling);
   }
+
+  for (const auto& [name, nodes] : scenario.setup->targets().zones) {
+    const auto zone = "all " + name;
+    sim::FaultPlan dark;
+    add_outage(dark, sim::PowerLoss{zone, {}, sim::PowerFate::lost}, zone, at, length);
+    add("zone " + name, "power loss", dark);
+    add("zone " + name, "partition", {{{sim::AtInstant{at}, sim::Split{{zone}, length}}}});
+  }
 }
 
 void Matrix::add(const std::string& component, const char* fault, const sim::FaultPlan& plan) {

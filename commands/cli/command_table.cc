@@ -34,6 +34,7 @@ const std::vector<HelpTerm>& list_kinds() {
       {"checkers", "checkers and the invariants they check"},
       {"faults", "faults and their fields"},
       {"roles", "ways to select the node that a fault is injected into"},
+      {"events", "trace events that can trigger a fault, and their fields"},
       {"actions", "admin operations that a fault plan can run"},
       {"bars", "anomaly classes, for `--forbid`"},
       {"excuses", "the settings and faults that allow each anomaly"},

@@ -14,6 +14,7 @@
 #include "harness/hunt/exam_report.h"
 #include "harness/hunt/hunt_schema.h"
 #include "harness/scenario/common_checkers.h"
+#include "harness/scenario/fact_kinds.h"
 #include "harness/scenario/grants.h"
 #include "reports/machine/schema.h"
 #include "reports/plain_text.h"
@@ -92,6 +93,18 @@ std::vector<Item> bar_items(const Catalog& catalog) {
 
 }  // namespace
 
+std::vector<Item> event_items(const Catalog& catalog) {
+  std::map<std::string, std::vector<std::string>> all;
+  for (const auto& kit : catalog.kits()) all.merge(kit->fact_fields());
+  for (const auto& kit : catalog.kits()) {
+    for (const auto& kind : fact_kinds_of(*kit)) all.try_emplace(kind);
+  }
+  std::vector<Item> items;
+  for (const auto& [kind, fields] : all)
+    items.push_back({kind, fields.empty() ? "" : format("fields: {}", joined(fields)), "logquake"});
+  return items;
+}
+
 std::vector<Item> listed_items(const std::string& what, const Catalog& catalog) {
   std::vector<Item> items;
   if (what == "scenarios") return scenarios_of(catalog);
@@ -127,12 +140,14 @@ std::vector<Item> listed_items(const std::string& what, const Catalog& catalog) 
         {"crashed", "the node that has been down longest", "logquake"},
         {"teller", "the node that emitted the trace event that triggered the step", "logquake"},
         {"any GROUP", "a running node of the group, picked at random from the seed", "logquake"},
-        {"all GROUP", "every node of the group", "logquake"},
+        {"all GROUP", "every node of the group or zone", "logquake"},
         {"*", "every node", "logquake"}};
     for (const auto& kit : catalog.kits()) {
       for (const auto& role : kit->roles())
         items.push_back({role.name, role.about, std::string(kit->name())});
     }
+  } else if (what == "events") {
+    items = event_items(catalog);
   } else if (what == "actions") {
     for (const auto& kit : catalog.kits()) {
       for (const auto& action : kit->actions())

@@ -19,7 +19,7 @@ if(LOGQUAKE_BUILD_TESTS)
   target_link_libraries(kafka_conformance PRIVATE logquake_kafka_conformance logquake::warnings)
 
   logquake_test(recordings
-    SOURCES recordings_test.cc
-    LIBRARIES logquake_kafka_conformance
+    SOURCES recordings_test.cc releases_test.cc
+    LIBRARIES logquake_kafka_conformance logquake::client
     LABEL scenario)
 endif()

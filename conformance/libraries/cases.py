@@ -78,7 +78,7 @@ def is_valid(name: str, settings: Settings) -> bool:
     """Whether the library starts with these settings."""
     is_transactional = "transactional.id" in settings
     is_idempotent = settings.get("enable.idempotence", name == "franz-go" or is_transactional)
-    acks = settings.get("acks", 1 if name in ("sarama", "spring-cloud-stream", "quarkus") else -1)
+    acks = settings.get("acks", 1 if name in ("sarama", "quarkus") else -1)
     if (is_idempotent and (acks != -1 or settings.get("retries") == 0)) or (is_transactional and not is_idempotent):
         return False
     if "context.cancel.ms" in settings and "delivery.timeout.ms" in settings:

@@ -41,6 +41,8 @@ CheckedRun::CheckedRun(const Scenario& scenario, const RunRequest& request,
 }
 
 void CheckedRun::build_world() {
+  if (std::ranges::any_of(plan_.steps, sim::waits_from_boot))
+    simulation_.injector().arm_for_boot(plan_);
   world_ = scenario_.setup->build(simulation_);
   if (has_steps(scenario_.document) || !request_.invariants.empty())
     state_.emplace(simulation_, *scenario_.setup, request_.invariants);

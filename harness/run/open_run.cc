@@ -88,7 +88,7 @@ class OneRun {
     goes_on_ = false;
   }
 
-  bool await_ready() {
+  bool await_ready(bool may_heal = true) {
     // For each step of the start, without faults. A cluster of real machines takes less.
     constexpr Duration limit = 120s;
     auto& world = run_.world();
@@ -98,6 +98,11 @@ class OneRun {
       if (!run_.run_until([&world] { return world.is_ready(); }, limit)) return false;
     } while (!world.is_ready() && world.preparing() != step);
     if (world.is_ready()) return true;
+    // A fault during the first boot may keep the platform from starting for as long as it lasts.
+    if (auto& injector = run_.simulation().injector(); may_heal && !injector.struck().empty()) {
+      injector.heal_all({});
+      return await_ready(false);
+    }
     if (!run_.is_deadlocked()) ending_.note_not_ready(limit);
     return false;
   }

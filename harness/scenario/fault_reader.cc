@@ -31,6 +31,10 @@ class TargetCheck {
       names_.push_back("any " + group);
       names_.push_back("all " + group);
     }
+    for (const auto& [zone, nodes] : targets.zones) {
+      names_.push_back("any " + zone);
+      names_.push_back("all " + zone);
+    }
   }
 
   /// Nothing, or what is wrong with the name.
@@ -273,6 +277,7 @@ sim::OnFact read_on_fact(TableReader on, const std::vector<std::string>& fact_ki
   auto match = read_match(on, fact_kinds);
   sim::OnFact trigger{.kind = std::move(match.kind), .where = std::move(match.where)};
   trigger.since = on.duration("since", Duration::zero(), Duration::zero());
+  trigger.from_boot = on.boolean("from_boot", false);
   trigger.until = on.optional_duration("until");
   if (trigger.until && *trigger.until <= trigger.since)
     on.fail("until", "expected a time after `since`");
@@ -294,6 +299,10 @@ std::optional<sim::Trigger> read_trigger(TableReader& step, const std::vector<in
   found += step.has("at") ? 1 : 0;
   if (auto on = step.table("on")) trigger = read_on_fact(std::move(*on), fact_kinds);
   found += step.has("on") ? 1 : 0;
+  if (const auto phase = step.choice("during", {"first-boot", "snapshot"}, ""); !phase.empty())
+    trigger = sim::OnFact{.kind = phase == "snapshot" ? "cdc.snapshot-taken" : "node.started",
+                          .from_boot = true};
+  found += step.has("during") ? 1 : 0;
   if (auto after = step.table("after")) {
     if (earlier.empty()) step.fail("after", "the first step has no step before it");
     sim::AfterStep reference;
@@ -312,9 +321,10 @@ std::optional<sim::Trigger> read_trigger(TableReader& step, const std::vector<in
   found += step.has("after") ? 1 : 0;
   if (found == 0)
     step.problems().add(step.place(),
-                        format("{}: expected a trigger: at, on or after", step.path()));
+                        format("{}: expected a trigger: at, on, during or after", step.path()));
   if (found > 1)
-    step.problems().add(step.place(), format("{}: expected one of at, on and after", step.path()));
+    step.problems().add(step.place(),
+                        format("{}: expected one of at, on, during and after", step.path()));
   return found == 1 ? trigger : std::nullopt;
 }
 

@@ -87,6 +87,8 @@ struct FaultTargets {
   std::function<std::string(std::string_view action, std::string_view argument)> argument_problem{};
   /// These make requests of users' programs fail. They destroy no data, so they may overlap `attacks`.
   std::vector<Attack> errors{};
+  /// The nodes of each zone. Faults name them as "all ZONE" or "any ZONE".
+  std::map<std::string, std::vector<std::string>> zones{};
 };
 
 }  // namespace logquake::scenario

@@ -134,6 +134,7 @@ void add_trigger(Value& step, const sim::Trigger& trigger) {
     add_match(table, {on->kind, on->where});
     if (on->since > Duration::zero())
       table.set("since", Value::of_text(logquake::to_text(on->since)));
+    if (on->from_boot) table.set("from_boot", Value::of_boolean(true));
     if (on->until) table.set("until", Value::of_text(logquake::to_text(*on->until)));
     if (on->each) table.set("each", Value::of_text(to_string(*on->each)));
     if (on->occurrence > 0) table.set("occurrence", Value::of_integer(on->occurrence));

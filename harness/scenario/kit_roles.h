@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -87,6 +88,8 @@ class Vocabulary {
   virtual std::vector<Choice> actions() const { return {}; }
   /// Returns the kinds that `on = { fact = "..." }` may name. Without any, all kinds are accepted.
   virtual std::vector<std::string> fact_kinds() const { return {}; }
+  /// Returns the fields of those kinds, which `where` may name.
+  virtual std::map<std::string, std::vector<std::string>> fact_fields() const { return {}; }
 
  protected:
   ~Vocabulary() = default;

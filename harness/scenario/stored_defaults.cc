@@ -12,12 +12,26 @@
 namespace logquake::scenario {
 namespace {
 
+/// 0.6 imported every Kafka 4 as 4.3, every other release as its default, and no zones.
+void use_former_imports(Value& cluster) {
+  cluster.remove("zones");
+  cluster.remove("rack_aware");
+  const auto* version = cluster.find("version");
+  if (version == nullptr || !version->is(Value::Kind::text) || version->text() == "3.7") return;
+  if (version->text().starts_with('4')) {
+    cluster.set("version", Value::of_text("4.3"));
+  } else {
+    cluster.remove("version");
+  }
+}
+
 /// Built-in scenarios have gained `allow` and `first-start`, which say what 0.6 did by default.
 std::optional<Scenario> with_former_defaults(const Scenario& scenario) {
   auto document = scenario.document;
   document.set(std::string(defaults_key), Value::of_text(std::string(former_defaults)));
   document.remove(first_start_key);
   remove_expectation_key(document, "allow");
+  if (auto* cluster = document.find("cluster")) use_former_imports(*cluster);
   Problems ignored(scenario.asked_for);
   auto former =
       read_scenario(std::move(document), scenario.asked_for, *scenario.catalog, {}, ignored);

@@ -13,7 +13,13 @@ struct ClusterDefinition {
   Settings settings{};
   std::vector<TopicDefinition> topics{};
   bool lacks_volumes = false;  // no broker has a persistent volume
+  bool is_spread = false;      // The brokers are in several zones.
+  bool has_racks = false;      // Each broker has its zone as broker.rack.
+  int zones = 0;               // It is zero if the files do not say.
 };
+
+/// Reads Strimzi's `rack`, and the spread constraints and affinities of the brokers' pods.
+void read_zone_spread(const std::vector<YamlNode>& documents, ClusterDefinition& cluster);
 
 inline constexpr std::string_view mixed_storage =
     "only some pods lack a persistent volume, and the simulated ones all keep their disks; "

@@ -1,6 +1,7 @@
 #include "importers/deployment/strimzi.h"
 
 #include <algorithm>
+#include <set>
 
 #include "harness/document/patterns.h"
 #include "importers/damage.h"
@@ -95,13 +96,12 @@ Settings strimzi_broker_settings(const YamlNode& kafka, Problems& problems) {
   }
   if (spec["zookeeper"].is_null()) settings.set({"process.roles", "broker", kafka.at});
   constexpr auto protocol = "inter.broker.protocol.version";
-  if (has_match(settings.value(protocol), R"(^3\.[89])")) {
-    settings.find(protocol)->at.leave_out(
-        problems, format("{}: not read; the brokers are Kafka 3.7", protocol));
+  if (has_match(settings.value(protocol),
+                R"(^3\.[89])")) {  // It enables nothing that is simulated.
     settings.erase(protocol);
   }
   list_other_fields(spec, "kafka|zookeeper", "Kafka spec", problems);
-  list_other_fields(spec["kafka"], "config|replicas|version", "Kafka spec.kafka", problems);
+  list_other_fields(spec["kafka"], "config|replicas|version|rack", "Kafka spec.kafka", problems);
   list_other_fields(spec["zookeeper"], "replicas", "Kafka spec.zookeeper", problems);
   return settings;
 }
@@ -146,6 +146,32 @@ bool has_only_ephemeral_storage(const std::vector<YamlNode>& documents, Problems
   }
   if (ephemeral && has_volume) leave_out_at(*ephemeral, problems, std::string(mixed_storage));
   return ephemeral && !has_volume;
+}
+
+void read_zone_spread(const std::vector<YamlNode>& documents, ClusterDefinition& cluster) {
+  std::set<std::string> named_zones;
+  const auto visit = [&](this const auto& self, const YamlNode& node) -> void {
+    const auto is_zone_label = [](const YamlNode& each) { return each.text.ends_with("/zone"); };
+    cluster.is_spread |= is_zone_label(node["topologyKey"]);
+    if (is_zone_label(node["key"]) && node["operator"].text == "In") {
+      for (const auto& zone : node["values"].children) named_zones.insert(zone.text);
+    }
+    for (const auto& child : node.children) {
+      if (child.key != "podAffinity") self(child);  // That one keeps pods together.
+    }
+  };
+  for (const auto& kafka : resources_of(documents, "Kafka")) {
+    visit(kafka["spec"]["kafka"]);
+    cluster.has_racks |= cluster.is_spread && !kafka["spec"]["kafka"]["rack"].is_null();
+  }
+  for (const auto& pool : resources_of(documents, "KafkaNodePool")) {
+    if (has_match(flattened(pool["spec"]).value("roles"), "broker")) visit(pool["spec"]);
+  }
+  for (const auto& set : resources_of(documents, "StatefulSet")) {
+    if (!with_role(containers_of({set}), Role::broker).empty()) visit(set["spec"]);
+  }
+  cluster.zones = static_cast<int>(named_zones.size());
+  if (cluster.zones > 0) cluster.is_spread = cluster.zones > 1;
 }
 
 int strimzi_broker_count(const YamlNode& kafka, const std::vector<YamlNode>& documents,

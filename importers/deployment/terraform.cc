@@ -266,6 +266,10 @@ class TerraformReader {
     if (!version.unresolved.empty())
       leave_out_at(version.at, problems_, "kafka_version cannot be resolved");
     cluster_.version = version.value;
+    cluster_.is_spread = cluster_.has_racks = true;  // MSK uses two or three zones.
+    if (const auto brokers = parse_number<int>(cluster_.brokers.value);
+        brokers && *brokers % 3 != 0)
+      cluster_.zones = 2;  // Each zone has the same number of brokers.
     cluster_.settings = attached_configuration(open);
     for (const auto& each : msk_defaults(open).all) cluster_.settings.set_default(each);
   }

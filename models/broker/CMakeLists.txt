@@ -105,6 +105,7 @@ add_library(logquake_broker
   own_settings.cc
   protocol_level.cc
   release.cc
+    release_table.cc
   replication_facts.cc
   request_fault.cc
   request_faults.cc

@@ -8,7 +8,7 @@
 namespace logquake::kafka {
 
 std::optional<ProtocolLevel> ProtocolLevel::of(std::string_view text) {
-  // The last step of each release. Source: Kafka 3.7.0, MetadataVersion.
+  // The last step of each release. Source: Kafka 3.9, MetadataVersion.
   constexpr auto releases = std::to_array<ProtocolLevel>({{2, 4, 1},
                                                           {2, 5, 0},
                                                           {2, 6, 0},
@@ -21,7 +21,9 @@ std::optional<ProtocolLevel> ProtocolLevel::of(std::string_view text) {
                                                           {3, 4, 0},
                                                           {3, 5, 2},
                                                           {3, 6, 2},
-                                                          {3, 7, 4}});
+                                                          {3, 7, 4},
+                                                          {3, 8, 0},
+                                                          {3, 9, 0}});
   for (const auto& release : releases) {
     if (text.size() < 3 || text[0] - '0' != release.major || text[2] - '0' != release.minor)
       continue;

@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "models/broker/protocol_level.h"
@@ -48,7 +49,10 @@ struct Release {
   /// Broker settings that this release ignores. A name that ends in '.' is a prefix.
   std::vector<std::string> removed_settings{};
 
+  int metadata_version = 19;  // of a new cluster
+
   bool has_removed(std::string_view setting) const;
+  bool is_at_least(std::string_view release) const { return name >= release; }
   bool is_kafka_4() const { return name.starts_with('4'); }
 
   /// Null if the release does not have this request.
@@ -63,10 +67,14 @@ struct Release {
   bool operator==(const Release&) const = default;
 };
 
-/// Kafka 3.7.0 in ZooKeeper mode, without the requests that are not simulated.
-Release kafka_3_7();
-Release kafka_3_7_kraft();
-/// Kafka 4.3.1 with the feature levels of a new cluster. Source: K-API-0h, K-API-0k, K-CFG-1.
-Release kafka_4_3();
+/// Returns "3.7", "3.8" and so on.
+std::vector<std::string> release_names();
+/// Returns that release with the feature levels of a new cluster, and without the requests that are
+/// not simulated. Only Kafka 3 runs without KRaft.
+Release release_named(std::string_view name, bool is_kraft = true);
+
+inline Release kafka_3_7() { return release_named("3.7", false); }
+inline Release kafka_3_7_kraft() { return release_named("3.7"); }
+inline Release kafka_4_3() { return release_named("4.3"); }
 
 }  // namespace logquake::kafka

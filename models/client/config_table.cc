@@ -19,8 +19,7 @@ constexpr std::string_view kraft_roles = "clients connect to brokers only";
 constexpr std::string_view metrics = "no metrics are gathered";
 constexpr std::string_view availability = "a partition is left alone only while it has no leader";
 constexpr std::string_view security = "only connections with SSL or SASL read it";
-constexpr std::string_view security_refused =
-    "TLS is not modelled, and simulated clients need no SASL login";
+constexpr std::string_view trusted = "simulated clients neither encrypt nor log in";
 constexpr std::string_view plug_ins = "only classes that are not modelled read it";
 constexpr std::string_view placeholders = "config providers are not modelled";
 constexpr std::string_view the_scenario = "the scenario defines the addresses";
@@ -55,8 +54,7 @@ constexpr SettingRow client_rows[] = {
     {"sasl.mechanism", text, "GSSAPI", "", without_effect, security},
     {"schema.registry.*", text, "", "", without_effect, bytes},
     {"security.protocol", text, "PLAINTEXT",
-     "(case insensitive) [SASL_SSL, PLAINTEXT, SSL, SASL_PLAINTEXT]", refused, security_refused,
-     "SASL_PLAINTEXT"},
+     "(case insensitive) [SASL_SSL, PLAINTEXT, SSL, SASL_PLAINTEXT]", without_effect, trusted},
     {"security.providers", text, "null", "", without_effect, security},
     {"send.buffer.bytes", int32, "131072", "[-1,...]", without_effect, buffers},
     {"socket.connection.setup.timeout.max.ms", int64, "30000"},

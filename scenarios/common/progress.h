@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <string>
@@ -37,6 +38,9 @@ struct Progress {
   std::shared_ptr<ClientInbox> inbox{};  // null unless the run is stepped
   bool is_held =
       false;  // set from outside: the client waits after its first round, or before `after`
+
+  /// A running producer sets it. It flushes for at most so long, and ends its process.
+  std::function<void(Duration flush)> exit{};
 
   void count(const std::string& part, bool is_done) {
     auto& tally = parts[part];

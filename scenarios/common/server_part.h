@@ -76,7 +76,8 @@ class ServerPart : public Part {
                                                "roles-never-go-back",
                                                "sequences-go-on",
                                                "sources-write-once",
-                                               "tables-equal-their-log"};
+                                               "tables-equal-their-log",
+                                               "writes-survive-zones"};
     for (auto& each : factories) {
       each.is_internal = !end_to_end.contains(each.name);
       each.checks_only_models = each.is_internal && !with_harm.contains(each.name);

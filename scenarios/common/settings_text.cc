@@ -1,7 +1,9 @@
 #include "scenarios/common/settings_text.h"
 
 #include "scenarios/common/container_environment.h"
+#include "sim/base/ascii.h"
 #include "sim/base/format.h"
+#include "sim/base/setting_values.h"
 
 namespace logquake::scenario {
 namespace {
@@ -41,6 +43,11 @@ void report_settings(TableReader& table, std::string_view key, UnknownSetting un
         format("{}.{}: this compose text is read line by line, so merge keys, variables and image "
                "rules are ignored; run the scenario from its file to apply them",
                table.path(), key));
+  }
+  for (const auto& [name, value] : report.settings) {
+    if (name.ends_with("security.protocol") && upper_case(trimmed_value(value)).ends_with("SSL"))
+      table.problems().leave_out(
+          "encryption: simulated clients use no TLS, and need no certificate");
   }
   tell_settings(report, placed, format("{}.{}", table.path(), key), unknown, table.problems());
 }

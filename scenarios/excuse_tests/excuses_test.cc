@@ -58,6 +58,7 @@ const std::vector<ExcuseByUnitTests> by_unit_tests{
      "Outages, LeaveOutAFailover"},
     {"client.long-stall", "Outages, CountFailedSendsAndNameTheMinimumOfReplicas",
      "Outages, LeaveOutAFailover"},
+    {"kafka.zone-loss", "Zones, TwoStopWritesWhenOneFails", "Zones, ThreeSurviveTheLossOfOne"},
     {"client.fatal-error", "Outages, NameASharedTransactionalId",
      "Outages, LeaveOutProducersWithIdsOfTheirOwn"},
     // Findings about programs are never violations by themselves, so a near miss reports nothing.

@@ -26,6 +26,7 @@ logquake_library(kafka_system
     checkers/log_bounds.cc
     checkers/log_durability.cc
     checkers/order_per_key.cc
+    checkers/writes_survive_zones.cc
     checkers/orders_fit_lives.cc
     checkers/promises_when_made.cc
     checkers/recovery_time.cc
@@ -58,6 +59,7 @@ logquake_library(kafka_system
     plan/broker_reader.cc
     plan/client_settings.cc
     plan/cluster_reader.cc
+    plan/zones.cc
     plan/pipeline.cc
     remedies.cc
     system.cc

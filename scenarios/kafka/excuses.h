@@ -188,6 +188,13 @@ inline constexpr Excuse lost_quorum{
     .when = "no majority of the KRaft voters or ZooKeeper servers comes back",
     .covers = "everything that waits for an election or a metadata change",
     .harms = {Harm::outage}};
+inline constexpr Excuse zone_loss{
+    .name = "kafka.zone-loss",
+    .clause = "K-REP-40",
+    .allowed_by = "the placement in zones",
+    .when = "a zone failed, and the other zones have too few replicas or voters",
+    .covers = "writes to those partitions while the zone is down",
+    .harms = {Harm::outage}};
 inline constexpr Excuse client_is_gone{
     .name = "kafka.client-is-gone",
     .clause = "K-INV-81",
@@ -361,6 +368,7 @@ inline constexpr std::array of_kafka{&acks_1,
                                      &overtaking_retry,
                                      &renumbered_batch,
                                      &reused_sequence,
+                                     &zone_loss,
                                      &forgotten_sequence,
                                      &unknown_producer,
                                      &begins_at_latest,

@@ -95,6 +95,7 @@ class KafkaRemedies {
       set_for_topics(next(Phrase("Or let the producer send timestamps in milliseconds.")),
                      "message.timestamp.type", "log.message.timestamp.type", "LogAppendTime",
                      "CreateTime");
+    if (is({excuses::zone_loss})) use_three_zones();
     if (is({causes::too_few_in_sync})) add_spare_replica();
     if (is({causes::large_record}))
       set_for_topics(next(), "max.message.bytes", "message.max.bytes", "1048588", "1048588");
@@ -307,6 +308,17 @@ class KafkaRemedies {
   }
 
   // With as many replicas as min.insync.replicas, writes stop while any one of them is down.
+  void use_three_zones() {
+    const bool has_racks = !cluster_.key("racks").empty();
+    if (document_.find("zone") != nullptr || (!has_racks && cluster_.key("zones").empty())) return;
+    auto& remedy =
+        next(Phrase("Reassign the existing partitions, so that each zone has one replica."));
+    cluster_.set_key(remedy, has_racks ? "racks" : "zones", "3");
+    if (cluster_.key("rack_aware") == "false") cluster_.set_key(remedy, "rack_aware", "true");
+    replicate_data(remedy, 3);
+    remedy.limit = "Writes still stop while two zones are down.";
+  }
+
   void add_spare_replica() {
     auto& remedy = next();
     replicate_data(remedy, 3);

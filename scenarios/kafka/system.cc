@@ -87,6 +87,7 @@ std::unique_ptr<Part> read_kafka_part(TableReader& root, SharedSetup& setup) {
   read_brokers(root, setup.plan);
   read_topics(root, setup.plan);
   prepare_for(orders_in(root.table_value()), setup.plan);
+  if (root.has("faults")) setup.plan.scripted_actions.clear();  // Random faults may thwart them.
   return std::make_unique<KafkaPart>(setup, std::vector{produce_load(), consume_load()},
                                      kafka_checker_table());
 }
@@ -106,11 +107,17 @@ std::vector<Choice> cluster_keys() {
                    "number of brokers, named `broker-1` and so on"),
         number_key("zookeeper", 1, most_zookeeper_servers, format("{}", cluster.zookeeper_servers),
                    "number of ZooKeeper servers, named `zookeeper-1` and so on"),
-        text_key("version", "3.7",
-                 "the Kafka release, \"3.7\" or \"4.3\"; the image tag of a compose file chooses "
-                 "it too"),
+        text_key(
+            "version", "3.7",
+            "the Kafka release, from \"3.7\" to \"4.4\"; an image's tag or a `version` in your "
+            "files chooses it too"),
+        boolean_key(
+            "upgraded", false,
+            "whether the cluster was upgraded from Kafka 3, and still lacks eligible leader "
+            "replicas and transaction protocol 2"),
         text_key("quorum", "zookeeper",
-                 "\"zookeeper\" or \"kraft\"; KRaft is the default with version 4.3, `controllers` "
+                 "\"zookeeper\" or \"kraft\"; KRaft is the default from version 4.0 on, and with "
+                 "`controllers` "
                  "or `process.roles`"),
         number_key("controllers", 1, most_zookeeper_servers, "3",
                    "KRaft: number of voters. By default as in `controller.quorum.voters`; 1 with "
@@ -118,12 +125,18 @@ std::vector<Choice> cluster_keys() {
         boolean_key("separate_controllers", false,
                     "KRaft: whether the voters are `controller-1` and so on, in the node group "
                     "`kraft`, instead of the first brokers; true with `process.roles=broker`"),
-        number_key("transaction_version", 0, 2, "2 with version 4.3",
+        number_key("transaction_version", 0, 2, "2 from version 4.0 on",
                    "the feature `transaction.version`; below 2, producers use protocol v1"),
-        {"eligible_leader_replicas", "true or false", "true with version 4.3",
+        {"eligible_leader_replicas", "true or false", "true from version 4.1 on",
          "the feature of KIP-966"},
         number_key("racks", 0, most_brokers, "0",
                    "number of racks, named `rack-1` and so on; brokers are assigned round-robin"),
+        number_key("zones", 0, most_brokers, "0",
+                   "number of zones, named `zone-1` and so on; brokers are assigned round-robin"),
+        boolean_key("rack_aware", true,
+                    "with `zones`: whether each broker has its zone as `broker.rack`"),
+        number_key("spare_brokers", 0, most_brokers, "0",
+                   "number of further brokers, which start only with `add-broker`"),
         boolean_key("assumed", false,
                     "whether the cluster is a guess: `aimed` then takes down one broker at a time, "
                     "unless a topic has unsafe settings"),
@@ -157,6 +170,11 @@ std::vector<Choice> cluster_keys() {
         file_key("properties",
                  "this broker's `broker.rack`, `log.dirs`, `inter.broker.protocol.version` and "
                  "`replica.selector.class`; cluster-wide settings may be repeated")}},
+      {"zone",
+       "[[zone]]: nodes that fail together",
+       {text_key("name", needed_key, "the zone's name; a `broker.rack` names the same zone"),
+        {"nodes", "a list of texts", std::string(needed_key),
+         "its servers, clients and programs"}}},
       {"topic",
        "[[topic]]: a topic, created before the workloads start",
        {text_key("name", needed_key, "the topic's name"),
@@ -173,6 +191,9 @@ const char* kafka_explanation(const Symptom& symptom) {
     return "Give each instance an id of its own, which it keeps over restarts.";
   if (remedies::has_cause(symptom, {excuses::reused_sequence}))
     return "Await each send before the next one. `awaits_sends = true` in the workload tries that.";
+  if (remedies::has_cause(symptom, {excuses::zone_loss}))
+    return "Use three zones, each with one replica and one voter, and set broker.rack. With two "
+           "zones, the loss of one of them always stops writes.";
   if (remedies::has_cause(symptom, {causes::added_partitions}))
     return "Adding partitions moves keys. Let the consumers catch up first, or write to a new "
            "topic.";

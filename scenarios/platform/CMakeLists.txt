@@ -42,6 +42,7 @@ logquake_library(platform
     views/replica_contents.cc
     views/sql_failures.cc
     wire/doors.cc
+    workloads/cluster_operations.cc
     workloads/kafka_actions.cc
     workloads/operator.cc
     world/dead_ends.cc
@@ -75,6 +76,9 @@ logquake_test(platform
     service_runs/request_faults_test.cc
     service_runs/service_runs_test.cc
     service_runs/streams_runs_test.cc
+    service_runs/mysql_failover_test.cc
+    service_runs/operations_test.cc
+    service_runs/zones_test.cc
     threads_test.cc
     views_test.cc
     whole_runs/broker_defects_test.cc

@@ -162,6 +162,21 @@ class BrokerAttacks {
     return committed + back + catch_up;
   }
 
+  /// One zone loses power, or the network to all others, for longer than a failover takes.
+  Duration fail_zone(AttackScript& script) const {
+    std::vector<std::string> zones;
+    for (const auto& [name, nodes] : script.targets.zones) zones.push_back("all " + name);
+    const auto zone = script.random.pick(zones);
+    const auto length = detection_ + script.span(3s, 8s);
+    if (script.random.chance({1, 2})) {
+      script.at(0s, sim::Split{{zone}, length});
+    } else {
+      script.at(0s, sim::PowerLoss{zone, {}, sim::PowerFate::lost});
+      script.then(length, sim::Restart{zone});
+    }
+    return length + detection_ + catch_up;
+  }
+
  private:
   static constexpr Duration catch_up = 3s;  // chosen: a restarted broker is in the ISR by then
 
@@ -277,6 +292,10 @@ void add_broker_attacks(const KafkaPlan& plan, bool is_assumed, std::vector<Atta
   attacks.push_back({lose_produce_replies, 3});
   if (plan.cluster.zookeeper_servers > 1 && !is_assumed) attacks.push_back(zookeeper_sync_attack());
   if (plan.cluster.brokers == 1) return;
+  if (plan.zones.size() > 1) {
+    add(&BrokerAttacks::fail_zone, 12);
+    attacks.back().exclusive_group = "broker";
+  }
   if (tests_replication) add(&BrokerAttacks::offer_stale_replica, 3);
   add(&BrokerAttacks::cut_coordinator_power, plan.consume.empty() ? 3 : 7);
   attacks.back().is_only_first = true;

@@ -52,6 +52,11 @@ class PlatformKit : public Kit, public TunableKit {
   std::vector<std::string> fact_kinds() const override {
     return sim::kinds_of(facts_of(*systems_));
   }
+  std::map<std::string, std::vector<std::string>> fact_fields() const override {
+    std::map<std::string, std::vector<std::string>> fields;
+    for (auto& fact : facts_of(*systems_)) fields[fact.kind] = std::move(fact.fields);
+    return fields;
+  }
 
   std::unique_ptr<Setup> read(TableReader& root) const override {
     auto setup = std::make_unique<PlatformSetup>(systems_, root);

@@ -19,6 +19,7 @@
 #include "scenarios/platform/world/platform_world.h"
 #include "scenarios/platform/world/server_runtime.h"
 #include "sim/base/format.h"
+#include "sim/injector.h"
 
 namespace logquake::scenario {
 
@@ -209,6 +210,7 @@ std::shared_ptr<StateView> PlatformSetup::watch_state(sim::Simulation& simulatio
 
 std::unique_ptr<World> PlatformSetup::build(sim::Simulation& simulation) const {
   shared_->databases = std::make_shared<DatabaseTrial>();
+  for (const auto& [name, nodes] : plan().zones) simulation.injector().add_zone(name, nodes);
   return platform_world(simulation, *shared_);
 }
 

@@ -16,6 +16,7 @@
 #include "scenarios/connect/system.h"
 #include "scenarios/database/system.h"
 #include "scenarios/kafka/checkers/checkers.h"
+#include "scenarios/kafka/plan/zones.h"
 #include "scenarios/kafka/system.h"
 #include "scenarios/kafka/workloads/admin_actions.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
@@ -28,6 +29,7 @@
 #include "scenarios/platform/ledger/ledger.h"
 #include "scenarios/platform/swarm_targets.h"
 #include "scenarios/platform/validate/kafka_rehearsal.h"
+#include "scenarios/platform/workloads/cluster_operations.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
 #include "scenarios/zookeeper/checkers/forgotten_history.h"
 #include "scenarios/zookeeper/fact_kinds.h"
@@ -86,10 +88,12 @@ class OperationsPart : public Part {
     for (const auto& type : workload_types())
       add_bystanders(targets, type.client, type.clients(plan_).size());
     for (const auto& action : kafka_actions()) targets.actions.push_back(action.name);
-    targets.argument_problem = [brokers = Cluster(plan_.cluster).broker_nodes()](
+    targets.argument_problem = [&plan = plan_, brokers = Cluster(plan_.cluster).broker_nodes()](
                                    std::string_view action, std::string_view argument) {
-      return kafka::request_fault_problem(action, argument, brokers);
+      return kafka::request_fault_problem(action, argument, brokers) +
+             cluster_operation_problem(action, argument, plan);
     };
+    targets.zones = plan_.zones;
     add_swarm_targets(plan_, connectors_in(setup_), targets);
     add_attacks(plan_, is_cluster_assumed_, targets);
   }
@@ -108,6 +112,9 @@ class OperationsPart : public Part {
   }
 
   void rehearse(const Value& document, Problems& problems) const override {
+    FaultTargets targets;
+    for (const auto& part : setup_.parts) part->add_targets(targets);
+    check_zones(document, targets, problems);
     scenario::rehearse(plan_, connectors_in(setup_), document, *setup_.databases, problems,
                        setup_.pipeline.get());
   }
@@ -173,6 +180,7 @@ std::vector<sim::FactShape> operations_facts() {
 System operations_system() {
   return {.read =
               [](TableReader& root, SharedSetup& setup) {
+                read_zones(root, setup.plan);
                 const auto* cluster = root.table_value().find("cluster");
                 const auto* assumed = cluster == nullptr ? nullptr : cluster->find("assumed");
                 return std::make_unique<OperationsPart>(

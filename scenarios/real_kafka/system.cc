@@ -113,7 +113,7 @@ class RealKafka : public RealCode {
     const auto* cluster = document.find("cluster");
     const auto* version = cluster == nullptr ? nullptr : cluster->find("version");
     if (installed.kafka.starts_with("3.") && version != nullptr &&
-        !version->text().starts_with("3.7"))
+        !version->text().starts_with("3."))
       return format(
           "Kafka {} lacks the features of cluster.version {}: expected version = \"3.7\" and "
           "quorum = \"kraft\", which later releases run too",

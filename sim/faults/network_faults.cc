@@ -79,6 +79,19 @@ void Break::strike(const FaultContext& context) const {
                 [&](NodeId one, NodeId other) { context.network().break_connections(one, other); });
 }
 
+Phrase HalfOpen::sentence() const {
+  return Phrase("the open connections between {} and {} go silent, while new ones work{}", from, to,
+                lasting(duration));
+}
+
+void HalfOpen::strike(const FaultContext& context) const {
+  context.pairs(from, to, [&](NodeId one, NodeId other) {
+    auto& network = context.network();
+    const auto episode = network.forget_connections(one, other);
+    context.later(duration, [&network, episode] { network.reset_forgotten(episode); });
+  });
+}
+
 Phrase HealNetwork::sentence() const { return Phrase("the network heals"); }
 
 void HealNetwork::strike(const FaultContext& context) const { context.network().heal_all(); }

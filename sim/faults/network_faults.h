@@ -89,6 +89,24 @@ struct Break {
   void strike(const FaultContext& context) const;
 };
 
+/// The connections that exist between the two carry nothing any more, and neither end is told, as
+/// when a load balancer forgets them. New ones work. The forgotten ones are reset at the end.
+struct HalfOpen {
+  static constexpr std::string_view key = "half_open";
+  static constexpr FaultTraits traits{
+      .key = key, .family = FaultFamily::network, .undone_by = "heal_network"};
+  Target from, to;
+  Duration duration{};
+  template <class Io>
+  void io(Io& io) {
+    io(field::Sender("from"), from);
+    io(field::Receiver("to"), to);
+    io(field::Lasts("for"), duration);
+  }
+  Phrase sentence() const;
+  void strike(const FaultContext& context) const;
+};
+
 /// Ends every network fault.
 struct HealNetwork {
   static constexpr std::string_view key = "heal_network";

@@ -136,6 +136,25 @@ TEST(Connection, BrokenConnectionsAreNoticedAtBothEnds) {
   });
 }
 
+TEST(Connection, AForgottenOneIsSilentWhileANewOneWorks) {
+  Simulation simulation;
+  auto& server = simulation.add_node("server-1", echo);
+  run_program(simulation, [&](Node& node) {
+    auto forgotten = node.connect({"server-1", 7}, 1s);
+    const auto episode = simulation.network().forget_connections(server.id(), node.id());
+    auto fresh = node.connect({"server-1", 7}, 1s);
+
+    ASSERT_TRUE(forgotten->send(Ping{1}).ok());
+    ASSERT_TRUE(fresh->send(Ping{2}).ok());
+    EXPECT_TRUE(forgotten->receive(1h).is(ErrorCode::timed_out));
+    EXPECT_TRUE(fresh->receive(1s).ok());
+
+    simulation.network().reset_forgotten(episode);
+    EXPECT_TRUE(forgotten->receive(1s).is(ErrorCode::connection_reset));
+    EXPECT_TRUE(fresh->send(Ping{3}).ok());
+  });
+}
+
 TEST(Connection, ClosingLetsWhatWasSentArriveFirst) {
   Simulation simulation;
   simulation.add_node("server-1", [](Node& node) {

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "sim/base/ring.h"
+#include "sim/lasting.h"
 #include "sim/network/connection.h"
 #include "sim/network/link_faults.h"
 #include "sim/payload.h"
@@ -110,6 +111,7 @@ struct SocketPair {
   Socket ends[2];
   Pipe pipes[2];
   bool in_use = false;
+  Episode forgotten_in = 0;      // It is zero while the connection carries messages.
   std::uint64_t number = 0;      // of its place, which a later connection takes again
   std::uint64_t connection = 0;  // which one of the run's this is
 };

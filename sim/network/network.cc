@@ -23,6 +23,13 @@ using detail::SocketPair;
 
 constexpr std::uint16_t ephemeral_port = 49'152;  // IANA's dynamic range
 
+bool connects(const SocketPair& pair, NodeId one, NodeId other) {
+  if (!pair.in_use) return false;
+  const NodeId from = pair.ends[0].node->id();
+  const NodeId to = pair.ends[1].node->id();
+  return (from == one && to == other) || (from == other && to == one);
+}
+
 }  // namespace
 
 Network::Network(Simulation& simulation, Scheduler& scheduler, Trace& trace, Random random,
@@ -128,6 +135,12 @@ LOGQUAKE_HOT Task* Network::deliver_to(Pipe& pipe) {
   Message& message = *next;
   Socket& socket = *pipe.receiver;
   trace_.count_event(scheduler_.instant(), socket.pair->number, EventLog::Kind::delivery);
+  if (socket.pair->forgotten_in != 0) [[unlikely]] {
+    if (listener_) tell(pipe, message, MessageFate::lost);
+    pipes_.free(message);
+    free_if_unused(*socket.pair);
+    return nullptr;
+  }
   if (listener_) [[unlikely]]
     tell_of_arrival(pipe, message);
   if (!socket.is_live) {
@@ -168,6 +181,7 @@ SocketPair& Network::make_pair(Node& from, Node& to, const Address& address) {
   SocketPair& pair = *free_pairs_.back();
   free_pairs_.pop_back();
   pair.in_use = true;
+  pair.forgotten_in = 0;
   pair.connection = ++connections_made_;
   ++live_pairs_;
   for (int end = 0; end < 2; ++end) {
@@ -435,14 +449,29 @@ std::vector<std::pair<NodeId, NodeId>> Network::blocked() {
 void Network::heal_all() {
   ++healings_;
   for (auto& each : links_.all()) change(each, [](LinkFaults& faults) { faults = LinkFaults(); });
+  for (auto& pair : all_pairs_) {
+    if (pair.in_use && std::exchange(pair.forgotten_in, 0) != 0) break_pair(pair);
+  }
 }
 
 void Network::break_connections(NodeId one, NodeId other) {
   for (auto& pair : all_pairs_) {
-    if (!pair.in_use) continue;
-    const NodeId from = pair.ends[0].node->id();
-    const NodeId to = pair.ends[1].node->id();
-    if (!((from == one && to == other) || (from == other && to == one))) continue;
+    if (connects(pair, one, other)) break_pair(pair);
+  }
+}
+
+Episode Network::forget_connections(NodeId one, NodeId other) {
+  const Episode episode = ++last_affliction_;
+  for (auto& pair : all_pairs_) {
+    if (connects(pair, one, other)) pair.forgotten_in = episode;
+  }
+  return episode;
+}
+
+void Network::reset_forgotten(Episode episode) {
+  for (auto& pair : all_pairs_) {
+    if (!pair.in_use || pair.forgotten_in != episode) continue;
+    pair.forgotten_in = 0;
     break_pair(pair);
   }
 }

@@ -58,6 +58,10 @@ class Network {
   std::int64_t healings() const { return healings_; }
   /// All connections between the two machines break at once, and both ends notice.
   void break_connections(NodeId one, NodeId other);
+  /// The present connections between the two machines drop all messages, and neither end notices.
+  Episode forget_connections(NodeId one, NodeId other);
+  /// Breaks the connections that were forgotten in that episode.
+  void reset_forgotten(Episode episode);
 
   // ---- what Node forwards ----
   Result<Connection> connect(Node& from, const Address& to, Duration timeout);

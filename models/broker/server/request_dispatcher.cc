@@ -31,7 +31,7 @@ void add_features(const Release& release, ApiVersionsResponse& response) {
   response.finalized_features_epoch = 1;
   add("eligible.leader.replicas.version", release.features.eligible_leader_replicas ? 1 : 0);
   add("group.version", release.features.consumer_groups ? 1 : 0);
-  add("metadata.version", release.is_kafka_4() ? 30 : 19);
+  add("metadata.version", release.metadata_version);
   add("transaction.version", release.features.transaction_version);
 }
 

@@ -97,10 +97,12 @@ void BinlogStream::begin_group(const database::GtidEvent& group,
   offset.start = {file_, event.begin};
   offset.server = event.server;
   offset.event = offset.row = 0;
-  const bool has_gtids = capture_.settings.flavour == "mariadb";
-  events_.origin = {.gtid = has_gtids ? to_string(group.gtid) : ""};
-  events_.begin_transaction(has_gtids ? events_.origin.gtid
-                                      : format("file={},pos={}", file_, event.begin));
+  events_.origin = {.gtid = capture_.has_gtid_sets                   ? mysql_text(group.gtid)
+                            : capture_.settings.flavour == "mariadb" ? to_string(group.gtid)
+                                                                     : ""};
+  events_.begin_transaction(events_.origin.gtid.empty()
+                                ? format("file={},pos={}", file_, event.begin)
+                                : events_.origin.gtid);
 }
 
 void BinlogStream::end_group(const database::BinlogEvent& event) {
@@ -109,6 +111,10 @@ void BinlogStream::end_group(const database::BinlogEvent& event) {
     database::Gtids gtids = database::parse_gtids(offset.gtids).value_or(database::Gtids{});
     database::advance(gtids, group_.gtid);
     offset.gtids = to_string(gtids);
+  } else if (capture_.has_gtid_sets) {
+    auto set = database::GtidSet::parse(offset.gtids).value_or(database::GtidSet{});
+    set.add(group_.gtid);
+    offset.gtids = set.text();
   }
   offset.start = {file_, event.end};
   offset.event = offset.row = 0;

@@ -27,6 +27,7 @@ struct Capture {
   database::ConnectionSettings login;  // for a second connection
   TableStructures structures;
   BinlogEvents events;
+  bool has_gtid_sets = false;  // The connector is MySQL's, and the server has gtid_mode=ON.
 
   /// Blocks. Errors: as failure_of() has them.
   Result<std::vector<database::Row>> ask(const std::string& sql);

@@ -85,4 +85,10 @@ LOGQUAKE_HOT CdcOffset CdcOffset::of(const Json& json) {
   return offset;
 }
 
+bool is_at_or_before(const CdcOffset& one, const CdcOffset& other) {
+  const auto first = database::GtidSet::parse(one.gtids);
+  const auto second = database::GtidSet::parse(other.gtids);
+  return first && second ? second->contains(*first) : one.start <= other.start;
+}
+
 }  // namespace logquake::connect

@@ -49,4 +49,7 @@ struct CdcOffset : CaptureProgress {
   static CdcOffset of(const Json& json);
 };
 
+/// Compares GTID sets where both have one, because files and positions change in a failover.
+bool is_at_or_before(const CdcOffset& one, const CdcOffset& other);
+
 }  // namespace logquake::connect

@@ -36,8 +36,11 @@ Status CdcTask::open() {
 }
 
 Status CdcTask::check_server() {
-  const auto answer = capture_->ask("SELECT @@log_bin, @@binlog_format");
+  const bool is_mysql = settings_.flavour != "mariadb";
+  const auto answer = capture_->ask(
+      format("SELECT @@log_bin, @@binlog_format{}", is_mysql ? ", @@gtid_executed" : ""));
   if (!answer) return answer.error();
+  capture_->has_gtid_sets = is_mysql && !answer->front()[2].is_null();
   if (to_string(answer->front()[1]) != "ROW") {
     return connect_error(
         "The database server is not configured to use a ROW binlog_format, which is required for "
@@ -77,8 +80,17 @@ Status CdcTask::plan(const Json& stored) {
   return {};
 }
 
-// C-DBZ-53: with GTIDs it does not see that files were purged.
+// C-DBZ-53: with MariaDB's GTIDs it does not see that files were purged.
 Result<bool> CdcTask::has_position(const CdcOffset& offset) {
+  if (const auto seen = database::GtidSet::parse(offset.gtids)) {
+    const auto sets = capture_->ask("SELECT @@gtid_executed, @@gtid_purged");
+    if (!sets) return sets.error();
+    const auto set_at = [&sets](std::size_t column) {
+      return database::GtidSet::parse(to_string(sets->front()[column]))
+          .value_or(database::GtidSet{});
+    };
+    return set_at(0).contains(*seen) && seen->contains(set_at(1));
+  }
   const auto rows =
       capture_->ask(offset.gtids.empty() ? "SHOW BINARY LOGS" : "SELECT @@gtid_binlog_pos");
   if (!rows) return rows.error();

@@ -85,7 +85,7 @@ Status SchemaHistory::add_with_tables(const CdcOffset& offset, const std::string
 }
 
 void SchemaHistory::replay(const CdcOffset& offset, TableStructures& structures) const {
-  std::optional<database::BinlogPosition> last;  // of the log's own: a restart notes some again
+  std::optional<CdcOffset> last;  // of the log's own: a restart notes some again
   for (const std::string& line : lines_) {
     const auto record = parse_json(line);
     if (!record) continue;
@@ -96,11 +96,13 @@ void SchemaHistory::replay(const CdcOffset& offset, TableStructures& structures)
     const Json* position = record->find("position");
     const CdcOffset at = position == nullptr ? CdcOffset{} : CdcOffset::of(*position);
     // What a snapshot found was so before its position; a definition at the offset is read again.
-    if (at.is_in_snapshot ? at.start > offset.start : at.start >= offset.start || at.start < last)
+    if (at.is_in_snapshot ? !is_at_or_before(at, offset)
+                          : is_at_or_before(offset, at) || (last && !is_at_or_before(*last, at)))
       continue;
     // A blocking snapshot records several tables at one position; whole definitions can be repeated.
-    if (at.is_in_snapshot || at.start != last) structures.apply(text("databaseName"), text("ddl"));
-    last = at.is_in_snapshot ? std::nullopt : std::optional(at.start);
+    if (at.is_in_snapshot || !last || !is_at_or_before(at, *last))
+      structures.apply(text("databaseName"), text("ddl"));
+    last = at.is_in_snapshot ? std::nullopt : std::optional(at);
     const Json* tables = record->find("tableChanges");
     if (tables == nullptr || tables->array() == nullptr) continue;
     for (const Json& table : *tables->array()) {

@@ -66,10 +66,13 @@ class Snapshot {
     if (is_asked) {
       const auto status = capture_.ask("SHOW MASTER STATUS");
       if (!status) return status.error();
-      const auto gtids = capture_.ask("SELECT @@gtid_binlog_pos");
+      const auto gtids = capture_.ask(capture_.has_gtid_sets ? "SELECT @@gtid_executed"
+                                                             : "SELECT @@gtid_binlog_pos");
       if (!gtids) return gtids.error();
       offset.start = {to_string(status->front()[0]), *status->front()[1].as<std::int64_t>()};
-      offset.gtids = capture_.settings.flavour == "mariadb" ? to_string(gtids->front()[0]) : "";
+      offset.gtids = capture_.settings.flavour == "mariadb" || capture_.has_gtid_sets
+                         ? to_string(gtids->front()[0])
+                         : "";
     }
     events_.stage = "true";
     events_.origin = {.position = offset.start};

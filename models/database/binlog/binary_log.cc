@@ -175,4 +175,20 @@ SqlResult<BinlogPosition> BinaryLog::start_after(const Gtids& seen) const {
              error_texts::purged_gtid));
 }
 
+SqlResult<BinlogPosition> BinaryLog::start_after(const GtidSet& seen) const {
+  if (!GtidSet(state_).contains(seen))
+    return cannot_read_log(
+        format("A part of the GTID set {} {}", seen.text(), error_texts::unknown_gtid));
+  for (auto file = files_.rbegin(); file != files_.rend(); ++file) {
+    const auto before = state_before(*file);
+    if (before && seen.contains(GtidSet(*before))) return BinlogPosition{file->name};
+  }
+  return cannot_read_log(format("{} {}: the server has purged {}", error_texts::purged_gtid,
+                                seen.text(), purged().text()));
+}
+
+GtidSet BinaryLog::purged() const {
+  return GtidSet(files_.empty() ? Gtids{} : state_before(files_.front()).value_or(Gtids{}));
+}
+
 }  // namespace logquake::database

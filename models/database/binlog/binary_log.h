@@ -18,6 +18,7 @@ struct BinlogSettings {
   std::int64_t file_bytes = 1 << 30;      // max_binlog_size
   std::int64_t expire_seconds = 0;        // binlog_expire_logs_seconds; 0: never
   std::int64_t groups_between_syncs = 0;  // sync_binlog; 0: never
+  bool has_gtid_sets = false;             // MySQL's gtid_mode=ON
 };
 
 struct BinlogPosition {
@@ -77,6 +78,10 @@ class BinaryLog {
   SqlResult<BinlogPosition> start_at(BinlogPosition asked) const;
   /// The start of the last file that a reader who has seen up to `seen` needs. Errors: 1236.
   SqlResult<BinlogPosition> start_after(const Gtids& seen) const;
+  /// The same by MySQL's rules: the reader needs every transaction that is not in its set.
+  SqlResult<BinlogPosition> start_after(const GtidSet& seen) const;
+  /// @@gtid_purged.
+  GtidSet purged() const;
 
  private:
   void begin_file(std::uint32_t now, bool is_after_start);

@@ -117,6 +117,10 @@ SqlResult<ResultSet> run_binlog_command(StatementContext& session, BinlogCommand
 std::optional<Value> binlog_variable(const Engine& engine, std::string_view name) {
   if (same_name(name, "server_id")) return Value::integer(engine.settings().server_id);
   const BinaryLog* log = engine.binlog();
+  if (same_name(name, "gtid_executed") || same_name(name, "gtid_purged")) {
+    if (log == nullptr || !log->settings().has_gtid_sets) return Value::null();
+    return Value((same_name(name, "gtid_purged") ? log->purged() : GtidSet(log->state())).text());
+  }
   if (log == nullptr) return std::nullopt;
   const BinlogSettings& settings = log->settings();
   if (same_name(name, "log_bin")) return Value::boolean(true);

@@ -18,14 +18,17 @@ BinlogSender::BinlogSender(sim::Node& node, const BinaryLog& log, BinlogFiles& f
       resets_(log.resets()) {}
 
 SqlStatus BinlogSender::begin() {
-  if (dump_.after) {
+  if (dump_.after) seen_set_ = GtidSet::parse(*dump_.after);
+  if (dump_.after && !seen_set_) {
     auto seen = parse_gtids(*dump_.after);
     if (!seen)
       return cannot_read_log(
           "Out of memory or malformed slave request when obtaining start position from GTID state");
     seen_ = std::move(*seen);
   }
-  auto start = dump_.after ? log_.start_after(seen_) : log_.start_at({dump_.file, dump_.offset});
+  auto start = seen_set_     ? log_.start_after(*seen_set_)
+               : dump_.after ? log_.start_after(seen_)
+                             : log_.start_at({dump_.file, dump_.offset});
   if (!start) return start.error();
   next_ = std::move(*start);
   return {};
@@ -93,9 +96,11 @@ SqlResult<Bytes> BinlogSender::take_news() {
 
 bool BinlogSender::is_wanted(const BinlogEvent& event) {
   if (const auto* begin = event.as<GtidEvent>()) {
-    is_skipping_ = std::ranges::any_of(seen_, [begin](const Gtid& seen) {
-      return seen.domain == begin->gtid.domain && seen.sequence >= begin->gtid.sequence;
-    });
+    is_skipping_ =
+        (seen_set_ && seen_set_->contains(begin->gtid)) ||
+        std::ranges::any_of(seen_, [begin](const Gtid& seen) {
+          return seen.domain == begin->gtid.domain && seen.sequence >= begin->gtid.sequence;
+        });
   } else if (event.as<RotateEvent>() != nullptr || event.as<FormatEvent>() != nullptr) {
     is_skipping_ = false;
   }

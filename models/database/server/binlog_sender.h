@@ -37,6 +37,7 @@ class BinlogSender {
   const std::int64_t resets_;
   BinlogPosition next_;
   Gtids seen_;
+  std::optional<GtidSet> seen_set_;  // A MySQL reader has this instead.
   bool is_file_told_ = false;
   bool is_skipping_ = false;  // a group that the reader has seen
 };

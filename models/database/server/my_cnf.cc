@@ -167,6 +167,8 @@ class OptionFile {
       binlog_.format = upper_case(option.value);
       if (binlog_.format != "ROW" && binlog_.format != "MIXED" && binlog_.format != "STATEMENT")
         refuse(RemarkKind::unfit, option, "expected ROW, MIXED or STATEMENT");
+    } else if (option.name == "gtid_mode") {
+      binlog_.has_gtid_sets = upper_case(option.value) == "ON";
     } else if (option.name == "transaction_isolation") {
       const auto isolation = isolation_named(option.value);
       settings_.isolation = isolation.value_or(settings_.isolation);

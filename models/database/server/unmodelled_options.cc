@@ -36,7 +36,6 @@ constexpr auto fixed_options = std::to_array<FixedOption>({
     {"explicit_defaults_for_timestamp", "ON"},
     {"group_replication_group_name", ""},
     {"gtid_domain_id", "0"},
-    {"gtid_mode", "", "GTIDs are always on, in MariaDB's format"},
     {"init_file", ""},
     {"innodb_deadlock_detect", "ON"},
     {"innodb_locks_unsafe_for_binlog", "OFF"},

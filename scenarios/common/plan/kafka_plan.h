@@ -88,6 +88,12 @@ struct KafkaPlan {
   }
   bool has_ephemeral_storage = false;  // of the brokers
   bool has_former_defaults = false;    // see stored_defaults.h
+  int spare_brokers = 0;            // So many of the last brokers start only when they are added.
+  std::int64_t numbered_zones = 0;  // cluster.zones
+  /// The nodes of each zone.
+  std::map<std::string, std::vector<std::string>> zones{};
+  std::set<std::string> scripted_actions{};  // of [[fault]]
+  std::set<std::string> nodes_in_assumed_zones{};
 };
 
 }  // namespace logquake::scenario

@@ -16,10 +16,6 @@
 namespace logquake::scenario {
 namespace {
 
-std::uint64_t sequence_of(const std::string& gtid) {
-  return database::parse_gtids(gtid).value().front().sequence;
-}
-
 bool is_delete(const connect::RecordRead& record) {
   return record.value == "null" || record.value.find(",op=d,") != std::string::npos;
 }
@@ -178,7 +174,7 @@ void CapturedChanges::note_snapshot(const connect::SnapshotTaken& snapshot) {
   snapshots_.insert(start);
   for (const auto& [position, group] : groups_) {
     if (snapshot.gtids.empty() ? position >= start
-                               : sequence_of(group.gtid) > sequence_of(snapshot.gtids))
+                               : !database::is_covered(group.gtid, snapshot.gtids))
       return;
     reached_ = std::max(reached_, position);
     open_.erase(position);
@@ -252,7 +248,7 @@ std::optional<std::string> CapturedChanges::skipped_by(const std::string& source
   const auto offset = connect::CdcOffset::of(connect::parse_json(source_offset).value());
   const auto& gtid = groups_.at(*open_.begin()).gtid;
   const bool is_behind = offset.gtids.empty() ? *open_.begin() < offset.start
-                                              : sequence_of(gtid) <= sequence_of(offset.gtids);
+                                              : database::is_covered(gtid, offset.gtids);
   return is_behind && !offset.is_in_snapshot ? std::optional(gtid) : std::nullopt;
 }
 

@@ -356,9 +356,8 @@ std::optional<std::int64_t> Server::commit_at(const LogPosition& position) const
 
 std::int64_t Server::commit_before(const LogPosition& position, const std::string& gtid) const {
   auto next = positions_.lower_bound(position);
-  const auto last = gtid_sequence(gtid);
-  while (last > 0 && next != positions_.end() &&
-         gtid_sequence(groups_.at(next->second).gtid) <= last)
+  while (!gtid.empty() && next != positions_.end() &&
+         database::is_covered(groups_.at(next->second).gtid, gtid))
     ++next;
   return next == positions_.end() ? last_commit_ : next->second - 1;
 }

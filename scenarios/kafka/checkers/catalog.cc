@@ -220,6 +220,10 @@ constexpr auto checker_rows = std::to_array<CheckerRow>({
          return promises_hold_when_made(DurabilityProfile{}, {});
        return promises_hold_when_made(plan.durability, plan.own_min_insync);
      }},
+    {"writes-survive-zones",
+     "K-REP-40: the other zones have enough replicas and voters to take writes while one is down",
+     [](const KafkaPlan& plan) { return has_brokers(plan) && plan.zones.size() > 1; },
+     writes_survive_zones},
     {"roles-never-go-back",
      "K-INV-9, 13: a replica's leader epoch and log start offset never decrease", has_brokers,
      without_arguments<roles_and_starts_never_go_back>},

@@ -21,6 +21,9 @@ namespace logquake::scenario {
 /// under acks=1 may be lost with their leader until they are committed: an anomaly (K-REP-26).
 CheckerFactory acked_records_survive(DurabilityProfile profile);
 
+/// K-REP-40: the placement leaves each partition enough replicas and voters when one zone fails.
+CheckerFactory writes_survive_zones(const KafkaPlan& plan);
+
 /// K-INV-2, K-INV-10, K-INV-11, K-INV-17: the replicas' logs are one log.
 /// Below the high watermark every replica holds the same batches (K-INV-2); offsets are dense and
 /// epochs never fall along a log (K-INV-11); a leader never cuts its own log (K-INV-10), and nobody

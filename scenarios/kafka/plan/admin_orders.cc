@@ -40,6 +40,8 @@ std::multimap<std::string, AdminOrder> orders_in(const Value& document) {
     const Value* invoke = fault.find("invoke");
     const Value* action = invoke == nullptr ? nullptr : invoke->find("action");
     const Value* argument = invoke == nullptr ? nullptr : invoke->find("argument");
+    if (action != nullptr && (argument == nullptr || argument->text().empty()))
+      orders.emplace(action->text(), AdminOrder{});
     if (action == nullptr || argument == nullptr || !action->is(Value::Kind::text) ||
         !argument->is(Value::Kind::text))
       continue;  // that is told elsewhere
@@ -52,6 +54,7 @@ std::multimap<std::string, AdminOrder> orders_in(const Value& document) {
 void prepare_for(const std::multimap<std::string, AdminOrder>& orders, KafkaPlan& plan) {
   auto& durability = plan.durability;
   for (const auto& [action, order] : orders) {
+    plan.scripted_actions.insert(action);
     constexpr auto keep_topics = std::to_array<std::string_view>(
         {set_brokers_action, "stop-broker", "expire-session", "impersonate", "elect-leader"});
     if (!contains(keep_topics, action)) plan.own_min_insync.clear();

@@ -9,6 +9,7 @@
 #include "scenarios/common/limits.h"
 #include "scenarios/common/nodes.h"
 #include "scenarios/common/settings_text.h"
+#include "scenarios/kafka/plan/zones.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 
@@ -46,8 +47,14 @@ std::vector<std::string> without_rack(const ClusterSettings& cluster,
 
 void read_racks(TableReader& cluster, KafkaPlan& plan) {
   const auto racks = cluster.integer("racks", 0, 0, most_brokers);
-  for (int number = 1; racks > 0 && number <= plan.cluster.brokers; ++number) {
-    const auto rack = format("rack-{}", (number - 1) % racks + 1);
+  plan.numbered_zones = cluster.integer("zones", 0, 0, most_brokers);
+  if (racks > 0 && plan.numbered_zones > 0)
+    cluster.fail("zones", "expected either `racks` or `zones`, because each rack is a zone");
+  const bool has_racks =
+      (cluster.boolean("rack_aware", true) && plan.numbered_zones > 0) || racks > 0;
+  for (int number = 1; has_racks && number <= plan.cluster.brokers; ++number) {
+    const auto rack = racks > 0 ? format("rack-{}", (number - 1) % racks + 1)
+                                : numbered_zone(number, plan.numbered_zones);
     plan.cluster.own_broker_properties[number] = format("broker.rack={}\n", rack);
     plan.own_broker_texts[number].entries.push_back({"broker.rack", rack});
   }

@@ -66,7 +66,8 @@ kafka::Config read_client_settings(TableReader& parameters, const ClusterSetting
   if (config.contains("group.protocol") && !cluster.release.features.consumer_groups) {
     if (const auto consumer = kafka::parse_consumer_config(config);
         consumer && consumer->uses_consumer_protocol)
-      parameters.fail(key, "group.protocol=consumer (KIP-848) needs cluster.version = \"4.3\"");
+      parameters.fail(key,
+                      "group.protocol=consumer (KIP-848) needs cluster.version = \"4.0\" or later");
   }
   return config;
 }

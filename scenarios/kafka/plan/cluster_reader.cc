@@ -56,7 +56,6 @@ void read_cluster(TableReader& root, KafkaPlan& plan) {
   auto& cluster = plan.cluster;
   read_zookeeper(*table, cluster);
   cluster.brokers = static_cast<int>(table->integer("brokers", 3, 1, most_brokers));
-  read_racks(*table, plan);
   for (const auto* key : {"runtime", "placement", "log_level", "release"})
     table->know(key);                                   // read by scenarios/real_kafka
   static_cast<void>(table->boolean("assumed", false));  // read by scenarios/platform
@@ -77,6 +76,12 @@ void read_cluster(TableReader& root, KafkaPlan& plan) {
   const auto& parsed = plan.broker_text;
   read_release(*table, parsed, cluster);
   plan.operations.brokers = cluster.brokers;
+  plan.spare_brokers =
+      static_cast<int>(table->integer("spare_brokers", 0, 0, most_brokers - cluster.brokers));
+  cluster.brokers += plan.spare_brokers;
+  if (plan.spare_brokers > 0 && table->text("runtime", "model") != "model")
+    table->fail("spare_brokers", "expected modelled brokers, found a `runtime`");
+  read_racks(*table, plan);
   plan.is_administered = table->boolean("administered", false);
   plan.operations.admin = {
       {"bootstrap.servers", addresses_text(Cluster(cluster).bootstrap_servers())},

@@ -17,15 +17,19 @@ namespace {
 
 void read_features(TableReader& table, kafka::Release& release) {
   auto& features = release.features;
+  if (table.boolean("upgraded", false)) {
+    features.transaction_version = 0;
+    features.eligible_leader_replicas = false;
+  }
   features.transaction_version =
       static_cast<int>(table.integer("transaction_version", features.transaction_version, 0, 2));
   features.eligible_leader_replicas =
       table.boolean("eligible_leader_replicas", features.eligible_leader_replicas);
   if (release.is_kafka_4()) return;
   if (features.transaction_version > 0)
-    table.fail("transaction_version", "expected 0, or version = \"4.3\"");
+    table.fail("transaction_version", "expected 0, or version = \"4.0\" or later");
   if (features.eligible_leader_replicas)
-    table.fail("eligible_leader_replicas", "expected false, or version = \"4.3\"");
+    table.fail("eligible_leader_replicas", "expected false, or version = \"4.0\" or later");
 }
 
 void read_controllers(TableReader& table, ClusterSettings& cluster,
@@ -63,7 +67,8 @@ void notice_removed_settings(TableReader& table, const PropertiesText& parsed,
 
 void read_release(TableReader& table, const PropertiesText& parsed, ClusterSettings& cluster) {
   auto properties = parsed.values();
-  const bool is_kafka_4 = table.choice("version", {"3.7", "4.3"}, "3.7") == "4.3";
+  const auto version = table.choice("version", kafka::release_names(), "3.7");
+  const bool is_kafka_4 = version >= "4.0";
   const auto is_set = [&properties](const char* name) {
     return properties.contains(name) && !properties[name].empty();
   };
@@ -75,9 +80,20 @@ void read_release(TableReader& table, const PropertiesText& parsed, ClusterSetti
   const bool is_kraft = table.choice("quorum", {"zookeeper", "kraft"},
                                      asks_for_kraft ? "kraft" : "zookeeper") == "kraft";
   if (is_kafka_4 && !is_kraft)
-    table.fail("quorum",
-               "Kafka 4.3 has no ZooKeeper mode: expected \"kraft\", or version = \"3.7\"");
-  if (is_kraft) cluster.release = is_kafka_4 ? kafka::kafka_4_3() : kafka::kafka_3_7_kraft();
+    table.fail(
+        "quorum",
+        format(R"(Kafka {} has no ZooKeeper mode: expected "kraft", or version = "3.9")", version));
+  cluster.release = kafka::release_named(version, is_kraft || is_kafka_4);
+  if (version != "3.7" && version != "4.3" && table.text("runtime") != "real")
+    table.problems().leave_out(
+        format("what else is particular to Kafka {}: the model has its features and defaults, and "
+               "otherwise behaves as {}",
+               version, is_kafka_4 ? "4.3.1" : "3.7.0"));
+  if (const auto& level = properties["inter.broker.protocol.version"];
+      !is_kraft && level.substr(0, version.size()) > version && kafka::ProtocolLevel::of(level))
+    table.fail("properties",
+               format("inter.broker.protocol.version={} needs cluster.version = \"{}\"", level,
+                      level.substr(0, version.size())));
   read_features(table, cluster.release);
   read_controllers(table, cluster, properties);
   // Only notices, so that `--vary cluster.quorum` can compare both on one file.

@@ -14,6 +14,7 @@
 #include "sim/base/hot.h"
 #include "sim/base/phrase.h"
 #include "sim/base/text.h"
+#include "sim/schedule/sync.h"
 
 namespace logquake::scenario {
 
@@ -96,7 +97,12 @@ class ProducingClient {
         turns_(node, *progress_, {workload.after, workload.every, workload.count}),
         transactions_(node, workload.config, *progress_) {}
 
+  ProducingClient(const ProducingClient&) = delete;
+  ProducingClient& operator=(const ProducingClient&) = delete;
+  ~ProducingClient() { progress_->exit = nullptr; }
+
   void run() {
+    progress_->exit = [this](Duration flush) { exit(flush); };
     turns_.begin();
     schema_ = register_schema(node_, workload_, *progress_);
     if (!progress_->is_stopped) transactions_.init(*producer_);
@@ -104,11 +110,13 @@ class ProducingClient {
     // An open transaction would time out while the client waits for the next step.
     const std::function<void()> commit = [this] { transactions_.end(*producer_, true); };
     for (; turns_.next(commit); turns_.end_round()) {
+      while (is_exiting_) node_.sleep_for(1h);
       if (turns_.task()) {
         send_step(turns_.task());
       } else {
         send_own_round();
-        if (workload_.awaits_sends) producer_->flush();
+        // A flush would also end linger.ms.
+        if (workload_.awaits_sends) sends_->ended.wait_until([this] { return sends_->open == 0; });
       }
     }
     commit();
@@ -118,9 +126,32 @@ class ProducingClient {
   }
 
  private:
+  struct OpenSends {
+    OpenSends(sim::Node& node, std::shared_ptr<Progress> own)
+        : progress(std::move(own)), ended(node, "the results of all sends") {}
+    std::shared_ptr<Progress> progress;
+    sim::Signal ended;
+    std::int64_t open = 0;
+  };
+
   static void count(Progress& progress, const kafka::Outcome<kafka::RecordMetadata>& outcome) {
     if (!outcome) progress.trouble = to_string(outcome.error());
     ++(outcome ? progress.done_so_far : progress.failed);
+  }
+
+  void exit(Duration flush) {
+    is_exiting_ = true;
+    if (flush > Duration::zero()) {
+      node_.spawn("flush", [this] {
+        producer_->flush();
+        node_.exit("the application has flushed its producer");
+      });
+    }
+    node_.spawn("exit", [this, flush] {
+      node_.sleep_for(flush);
+      node_.exit(flush > Duration::zero() ? "the application's flush has timed out"
+                                          : "the application ends without a flush");
+    });
   }
 
   void send_own_round() {
@@ -140,15 +171,17 @@ class ProducingClient {
     }
     transactions_.begin(*producer_);
     node_.set_cause({});  // a record comes from none that was sent before
-    const auto on_result = [progress = progress_](const auto& outcome) {
-      count(*progress, outcome);
-    };
-    if (workload_.values.empty()) {
-      producer_->send(generated_record(), on_result);
-      return;
-    }
+    if (workload_.values.empty()) return send(generated_record());
     for (auto& record : records_of(workload_, number_, schema_, *progress_))
-      producer_->send(std::move(record), on_result);
+      send(std::move(record));
+  }
+
+  void send(kafka::ProducerRecord record) {
+    ++sends_->open;
+    producer_->send(std::move(record), [sends = sends_](const auto& outcome) {
+      count(*sends->progress, outcome);
+      if (--sends->open == 0) sends->ended.notify_all();
+    });
   }
 
   kafka::ProducerRecord generated_record() const {
@@ -214,6 +247,7 @@ class ProducingClient {
   sim::Node& node_;
   const ProduceWorkload& workload_;
   std::shared_ptr<Progress> progress_;
+  std::shared_ptr<OpenSends> sends_ = std::make_shared<OpenSends>(node_, progress_);
   std::string prefix_;  // of generated values
   std::unique_ptr<WorkloadClients> clients_;
   std::shared_ptr<WorkloadProducer> producer_;
@@ -222,6 +256,7 @@ class ProducingClient {
   RegisteredSchema schema_;
   Instant created_{};        // the producer
   std::int64_t number_ = 0;  // of the current round
+  bool is_exiting_ = false;
 };
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include "scenarios/common/listening.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/kafka/plan/bootstrap_servers.h"
+#include "scenarios/kafka/plan/zones.h"
 #include "scenarios/kafka/views/held_start.h"
 #include "scenarios/kafka/views/quorum_view.h"
 #include "scenarios/kafka/views/topic_identity.h"
@@ -56,6 +57,21 @@ ClusterWorld::ClusterWorld(sim::Simulation& simulation, const KafkaPlan& plan)
   if (plan.cluster.release.features.kraft)
     quorum_ = listening(simulation, std::make_shared<QuorumView>());
   add_roles();
+  for (int spare = 0; spare < plan.spare_brokers; ++spare)
+    set_absent(kafka::BrokerId(plan.cluster.brokers - spare), true);
+}
+
+void ClusterWorld::set_absent(kafka::BrokerId broker, bool is_absent) {
+  const auto node = broker_node(broker);
+  if (is_absent) {
+    absent_->insert(node);
+    gone_nodes_.insert(node);
+    gone_.insert(broker);
+  } else {
+    absent_->erase(node);
+    gone_nodes_.erase(node);
+    gone_.erase(broker);
+  }
 }
 
 void ClusterWorld::add_roles() {
@@ -90,7 +106,7 @@ std::optional<DeadEnd> ClusterWorld::never_ready(const OperatorProgress& progres
   constexpr Duration patience = 60s;  // chosen: several starts of every broker
   const auto serving = view_->serving().size();
   if (simulation_.now().time_since_epoch() < patience ||
-      serving >= static_cast<std::size_t>(plan_.cluster.brokers))
+      serving >= static_cast<std::size_t>(plan_.operations.brokers))
     return std::nullopt;
   const auto hold = hold_on_brokers(plan_.cluster);
   if (broker_exit_->empty() || !hold) return std::nullopt;
@@ -132,7 +148,7 @@ bool keeps_quorum(const ClusterSettings& cluster, const std::set<kafka::BrokerId
 std::set<std::string> ClusterWorld::expendable(sim::Random& random) const {
   std::vector<kafka::BrokerId> brokers;
   for (int number = 1; number <= plan_.cluster.brokers; ++number) brokers.emplace_back(number);
-  std::set<kafka::BrokerId> away;
+  std::set<kafka::BrokerId> away = gone_;
   while (!brokers.empty()) {
     const auto at = brokers.begin() + static_cast<std::ptrdiff_t>(random.below(brokers.size()));
     auto without = away;
@@ -149,7 +165,7 @@ std::set<std::string> ClusterWorld::expendable(sim::Random& random) const {
 }
 
 void ClusterWorld::healed(const std::set<std::string>& gone) {
-  gone_nodes_ = gone;
+  gone_nodes_.insert(gone.begin(), gone.end());
   for (const auto& node : gone) {
     if (const auto broker = broker_of_node(node)) gone_.insert(*broker);
   }
@@ -163,13 +179,8 @@ bool ClusterWorld::has_work_in_flight() const {
 }
 
 Phrase ClusterWorld::lost_quorum() const {
-  const Cluster cluster(plan_.cluster);
   const bool is_kraft = plan_.cluster.release.features.kraft;
-  auto voters = !is_kraft                                ? cluster.zookeeper_nodes()
-                : plan_.cluster.has_separate_controllers ? cluster.controller_nodes()
-                                                         : cluster.broker_nodes();
-  if (is_kraft)
-    voters.resize(std::min(voters.size(), static_cast<std::size_t>(plan_.cluster.controllers)));
+  const auto voters = quorum_nodes(plan_.cluster);
   const auto left = std::ranges::count_if(
       voters, [this](const auto& node) { return !gone_nodes_.contains(node); });
   if (voters.empty() || 2 * left > std::ssize(voters)) return {};

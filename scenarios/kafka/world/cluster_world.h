@@ -87,6 +87,9 @@ class ClusterWorld : public World {
   const StuckFollowers& stuck_followers() const { return *stuck_followers_; }
   const InheritedShares& inherited_assignments() const { return *inherited_assignments_; }
   const ClientTroubles& client_troubles() const { return *client_troubles_; }
+  /// An absent broker is a spare one, or has been removed. Nothing waits for it.
+  void set_absent(kafka::BrokerId broker, bool is_absent);
+  std::shared_ptr<const std::set<std::string>> absent_brokers() const { return absent_; }
   /// The brokers that never come back.
   const std::set<kafka::BrokerId>& gone() const { return gone_; }
 
@@ -116,6 +119,7 @@ class ClusterWorld : public World {
   std::shared_ptr<Progress> final_read_ = std::make_shared<Progress>();
   std::set<kafka::BrokerId> gone_;
   std::set<std::string> gone_nodes_;
+  std::shared_ptr<std::set<std::string>> absent_ = std::make_shared<std::set<std::string>>();
   /// The message of the last broker that exited by itself.
   std::shared_ptr<std::string> broker_exit_ = std::make_shared<std::string>();
 };

@@ -1,6 +1,7 @@
 // Scenarios whose verdict depends on the Kafka release or the transaction protocol.
 #include <gtest/gtest.h>
 
+#include "models/broker/release.h"
 #include "scenarios/platform/service_runs/runs_testing.h"
 
 namespace logquake::scenario::runs {
@@ -11,6 +12,32 @@ TEST(KafkaReleases, TheLastReplicaStandingLosesDataOnlyWithoutEligibleLeaderRepl
   EXPECT_EQ(Played(scenario, {.sets = {"cluster.version=4.3"}}).trouble(), "");
   for (const char* set : {"cluster.version=3.7", "cluster.eligible_leader_replicas=false"})
     EXPECT_PRED2(has, Played(scenario, {.sets = {set}}).trouble(), "lost unsynced records");
+}
+
+TEST(KafkaReleases, OnlyANewClusterFrom41OnHasEligibleLeaderReplicas) {
+  const auto trouble = [](const std::string& set) {
+    return Played("kraft-last-replica-standing", {.sets = {"cluster.version=4.3", set}}).trouble();
+  };
+
+  for (const char* set : {"cluster.version=4.1", "cluster.version=4.4"})
+    EXPECT_EQ(trouble(set), "");
+  for (const char* set : {"cluster.version=3.9", "cluster.version=4.0", "cluster.upgraded=true"})
+    EXPECT_PRED2(has, trouble(set), "lost unsynced records") << set;
+}
+
+TEST(KafkaReleases, EachOneCommitsTransactions) {
+  for (const auto& version : kafka::release_names()) {
+    const Played run(format(R"(length = "10s"
+cluster.version = "{}"
+topic = [{{ name = "t" }}]
+workload = [{{ type = "produce", topic = "t", every = "100ms", properties = "transactional.id=x" }},
+            {{ type = "consume", topics = ["t"], properties = "isolation.level=read_committed" }}]
+)",
+                            version));
+
+    EXPECT_EQ(run.trouble(), "") << version;
+    EXPECT_GT(run.count("client.record-delivered"), 50U) << version;
+  }
 }
 
 TEST(KafkaReleases, ALateCommitEndsTheNextTransactionOnlyUnderProtocolV1) {

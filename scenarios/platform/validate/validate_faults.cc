@@ -7,6 +7,7 @@
 #include "scenarios/database/plan/postgres_actions.h"
 #include "scenarios/kafka/workloads/admin_actions.h"
 #include "scenarios/platform/validate/validation.h"
+#include "scenarios/platform/workloads/cluster_operations.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
 #include "sim/base/format.h"
 #include "sim/base/suggestion.h"
@@ -59,7 +60,9 @@ class FaultValidation : Validation {
       problems.add(value == nullptr ? invoke.place : value->place,
                    format("{}.argument: {}", path, message));
     };
-    if (action == "restart-connector") {
+    if (const auto wrong = cluster_operation_problem(action, argument, plan); !wrong.empty()) {
+      fail(wrong);
+    } else if (action == "restart-connector") {
       const auto& names = plan.operations.names;
       if (std::find(names.begin(), names.end(), argument) == names.end())
         fail(format("no connector is called \"{}\"{}", argument, suggestion(argument, names)));

@@ -26,6 +26,7 @@
 #include "scenarios/connect/workloads/command_workload.h"
 #include "scenarios/database/plan/trial_server.h"
 #include "scenarios/kafka/workloads/admin_actions.h"
+#include "scenarios/platform/workloads/cluster_operations.h"
 #include "scenarios/platform/workloads/operator.h"
 #include "sim/base/format.h"
 #include "sim/injector.h"
@@ -428,6 +429,7 @@ std::vector<Choice> kafka_actions() {
   std::vector<Choice> choices;
   for (const auto& action : action_table)
     choices.push_back({std::string(action.name), std::string(action.about)});
+  std::ranges::move(cluster_operation_choices(), std::back_inserter(choices));
   return choices;
 }
 

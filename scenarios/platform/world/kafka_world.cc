@@ -14,6 +14,7 @@
 #include "scenarios/platform/ledger/client_states.h"
 #include "scenarios/platform/ledger/ledger.h"
 #include "scenarios/platform/ledger/stalls.h"
+#include "scenarios/platform/workloads/cluster_operations.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
 #include "scenarios/platform/workloads/operator.h"
 #include "scenarios/platform/world/dead_ends.h"
@@ -83,10 +84,12 @@ KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan,
   };
   operator_->silent_connectors = [this] { return connect_.silent_connectors(); };
   add_kafka_actions(simulation, plan);
+  operations_ = std::make_shared<ClusterOperations>(simulation, plan, cluster_);
   request_faults_ = kafka::RequestFaults::install(simulation, Cluster(plan.cluster).broker_nodes());
   auto settings = plan.cluster;
   stores_.prepare(settings, *operator_);
   settings.request_faults = request_faults_;
+  settings.absent_brokers = cluster_.absent_brokers();
   settings.new_sources = connect_.first_offsets().hurried();
   // A standalone worker has no internal topics to wait for, and its tasks would fail to create
   // replicated topics while the brokers are still registering.
@@ -109,7 +112,7 @@ bool KafkaWorld::have_databases_started() const {
 
 bool KafkaWorld::is_complete() const {
   // Real clients do not wait for servers that are still starting.
-  if (plan_.is_served && (std::ssize(cluster_.view().serving()) < plan_.cluster.brokers ||
+  if (plan_.is_served && (std::ssize(cluster_.view().serving()) < plan_.operations.brokers ||
                           status_->workers_started() < plan_.cluster.connect_workers))
     return false;
   return operator_->is_ready && have_databases_started();
@@ -140,6 +143,10 @@ void KafkaWorld::start_load() {
   } else {
     unready_ = cluster_.never_ready(*operator_);
   }
+}
+
+bool KafkaWorld::load_done() const {
+  return CompositeWorld::load_done() && !operations_->is_running();
 }
 
 void KafkaWorld::healed(const std::set<std::string>& gone) {
@@ -200,8 +207,8 @@ bool KafkaWorld::is_settled() const {
 }
 
 bool KafkaWorld::has_work_in_flight() const {
-  return is_acting_() || may_connector_recover() || CompositeWorld::has_work_in_flight() ||
-         (!plan_.is_served && ledger_->has_pending_items());
+  return is_acting_() || operations_->is_running() || may_connector_recover() ||
+         CompositeWorld::has_work_in_flight() || (!plan_.is_served && ledger_->has_pending_items());
 }
 
 bool KafkaWorld::may_connector_recover() const {
@@ -274,6 +281,7 @@ std::vector<Phrase> KafkaWorld::idle() const {
   // A step tells its caller of such an error.
   if (!failed_sql_->empty() && !steps_)
     return {Phrase("{} failed: {}", run_sql_action, *failed_sql_)};
+  if (!operations_->failure().empty() && !steps_) return {operations_->failure()};
   // From upstream to downstream, because the first line is the headline: a source that captures no
   // table is the reason for its idle sink.
   auto lines = stores_.idle();

@@ -26,6 +26,7 @@ class Ledger;
 class ClientStates;
 }  // namespace ledger
 
+class ClusterOperations;
 class StepDispatch;
 class WarmUp;
 
@@ -40,6 +41,7 @@ class KafkaWorld : public ServersWorld, public SteppedWorld {
   Phrase preparing() const override { return operator_->task; }
   std::vector<Pending> warm_up() override;
   void start_load() override;
+  bool load_done() const override;
   std::set<std::string> expendable(sim::Random& random) const override {
     return cluster_.expendable(random);
   }
@@ -87,6 +89,7 @@ class KafkaWorld : public ServersWorld, public SteppedWorld {
   std::shared_ptr<OperatorProgress> operator_ = std::make_shared<OperatorProgress>();
   std::optional<DeadEnd> unready_;  // why no workload was started
   std::shared_ptr<std::string> failed_sql_ = std::make_shared<std::string>();  // of run-sql
+  std::shared_ptr<ClusterOperations> operations_;
   std::shared_ptr<StepDispatch> steps_;  // null unless the run is stepped
   std::shared_ptr<WarmUp> warm_up_;      // null unless the run waits for a settled platform
 };

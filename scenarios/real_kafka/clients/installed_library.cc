@@ -84,14 +84,16 @@ Status compile_java_driver(const std::filesystem::path& folder, const DriverRow&
   return {};
 }
 
-/// Returns the newest release of the library's framework that runs on that kafka-clients.
+/// Returns a release of the library's framework that runs on that kafka-clients.
 MavenArtifact framework_of(std::string_view library, const std::string& client_version) {
   const bool is_current = client_version.starts_with('4');
   if (library == "spring")
     return {"org.springframework.kafka", "spring-kafka", is_current ? "4.2.1" : "3.2.4"};
   if (library == "spring-cloud-stream")
     return {"org.springframework.cloud", "spring-cloud-stream-binder-kafka",
-            is_current ? "5.1.1" : "4.1.3"};
+            client_version >= "4.2" ? "5.1.1"
+            : is_current            ? "5.0.0"
+                                    : "4.1.3"};
   return {};
 }
 
