@@ -23,7 +23,7 @@ struct CatalogueSection {
 std::vector<CatalogueSection> catalogue_sections() {
   return {{"Kafka",
            {"kafka-", "kraft-", "transaction", "consumer-", "administration-", "groups-", "keyed-",
-            "client-", "libraries-", "replication-", "served-", "standard-"}},
+            "client-", "libraries-", "operations-", "replication-", "served-", "standard-"}},
           {"Change data capture with Debezium",
            {"cdc-", "tables-cdc", "tables-five-ways", "tables-incremental-", "tables-outbox"}},
           {"Kafka Connect and JDBC",

@@ -53,7 +53,7 @@ workload = [{ type = "produce", topic = "orders", count = 7 },
 TEST_F(ShownPipeline, HasTheOriginOfEachSetting) {
   EXPECT_EQ(setting("topic orders", "min.insync.replicas"), "2, server.properties:2");
   EXPECT_EQ(setting("topic logs", "min.insync.replicas"), "1, the scenario");
-  EXPECT_EQ(setting("topic logs", "unclean.leader.election.enable"), "false, default of Kafka 3.7");
+  EXPECT_EQ(setting("topic logs", "unclean.leader.election.enable"), "false, default of Kafka 4.3");
   EXPECT_EQ(setting("group <i>결제", "isolation.level"), "read_committed, consumer.properties:1");
   expect_text(ask({"check", "shop.toml"}).out, "producer of orders -> topic orders");
 }

@@ -44,6 +44,7 @@ std::map<std::string, std::string> exemptions() {
        "cluster.assumed, consume.has_offsets"},
       {"it turns a power loss into wipe_disk, which swarms draw", "cluster.ephemeral_storage"},
       {"built-in scenarios start no real servers; conformance/faults runs them",
+       "action=change-release, action=raise-features, cluster.releases, cluster.upgrade_to, "
        "action=unregister-broker, cluster.log_level, cluster.placement, cluster.runtime, "
        "cluster.release, connect.debezium_release, connect.plugins, connect.runtime, "
        "consume.runtime, database.image, database.runtime, produce.runtime"},

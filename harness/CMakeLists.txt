@@ -74,6 +74,7 @@ add_library(logquake_engine_core
   scenario/counts.cc
   scenario/covers_table.cc
   scenario/default_mix.cc
+  scenario/default_platform.cc
   scenario/first_start.cc
   scenario/stored_defaults.cc
   scenario/fact_filter.cc

@@ -129,7 +129,7 @@ constexpr LibraryRow library_rows[] = {
     {"kafka-go",
      {},
      "internal.library=kafka-go reconnect.backoff.ms=0 delivery.timeout.ms=2147483647 "
-     "metadata.max.age.ms=3000 "
+     "metadata.max.age.ms=6000 "
      "acks=0 enable.idempotence=false retries=9 linger.ms=1000 request.timeout.ms=10000 "
      "max.in.flight.requests.per.connection=1 partitioner.class=random",
      "internal.library=kafka-go max.poll.records=1 request.timeout.ms=10000 "

@@ -22,7 +22,7 @@ namespace logquake::scenario::config {
 namespace {
 
 /// Returns the Kafka release in an image, such as "4.0", or nothing if its tag does not say.
-std::string kafka_version_of(const std::string& image, bool has_zookeeper) {
+std::string version_in_image(const std::string& image, bool has_zookeeper) {
   const auto tag = captured(image, ":([^:/@]+)(?:@.*)?$");
   // Beside ZooKeeper, `latest` meant an older release when the file was written.
   if (tag.empty() || tag == "latest")
@@ -34,11 +34,12 @@ std::string kafka_version_of(const std::string& image, bool has_zookeeper) {
   if (version.empty()) return version;
   if (has_match(image, "confluentinc/")) {
     // Confluent Platform 7.7 is Kafka 3.7, and 8.0 is Kafka 4.0.
-    if (version < "7") return "";
+    if (version < "7") return "2";
     version[0] = static_cast<char>(version[0] - 4);
   } else if (has_match(image, "debezium/")) {
     // The tag is Debezium's release. Source: version.kafka in the POM of debezium-build-parent.
-    version = version < "3.0"   ? ""
+    version = version < "2.7"   ? "2"
+              : version < "3.0" ? "3.7"
               : version < "3.1" ? "3.8"
               : version < "3.3" ? "3.9"
               : version < "3.6" ? "4.1"
@@ -48,8 +49,8 @@ std::string kafka_version_of(const std::string& image, bool has_zookeeper) {
 }
 
 /// `version` begins with the release's numbers. `written` is what the user's file has.
-void choose_release(const std::string& version, const std::string& written,
-                    const ImportSite& site) {
+void choose_release(const std::string& version, const std::string& written, const ImportSite& site,
+                    bool has_zookeeper = false) {
   const bool chooses_zookeeper = site.table.find("zookeeper") != nullptr ||
                                  site.table.find("zoo_cfg") != nullptr ||
                                  text_under(site.table, "quorum") == "zookeeper";
@@ -58,9 +59,15 @@ void choose_release(const std::string& version, const std::string& written,
   for (const auto& name : kafka::release_names()) {
     if (name <= wanted || (!wanted.empty() && name.starts_with(wanted))) nearest = name;
   }
-  if (nearest > "3.7" && (nearest < "4.0" || !chooses_zookeeper)) fill_in(site, "version", nearest);
-  const auto simulated =
-      site.table.find("version") == nullptr ? "3.7" : text_under(site.table, "version");
+  // A release that is too old for the models, and one that ZooKeeper needs, is the oldest one.
+  if (nearest.empty() ? !wanted.empty() || has_zookeeper : nearest >= "4.0" && chooses_zookeeper) {
+    if (site.table.find("version") == nullptr) fill_in(site, "version", kafka::kafka_3_7().name);
+  } else {
+    fill_in(site, "version", nearest);
+  }
+  const auto simulated = site.table.find("version") != nullptr
+                             ? text_under(site.table, "version")
+                             : (chooses_zookeeper ? kafka::kafka_3_7() : kafka::kafka_4_3()).name;
   if (!written.empty() && text_under(site.table, "runtime") != "real" &&
       (wanted.empty() || !simulated.starts_with(wanted)))
     site.problems.leave_out(
@@ -196,7 +203,8 @@ Settings import_development_cluster(const ConfigFile& file, const ImportSite& si
   for (const auto& path : own.files()) site.problems.note_file(path);
   if (const auto version = text_under(table, "version"); !version.empty()) {
     choose_release(version, "", site);
-    if (version >= "4.0") settings.set_default({"process.roles", "broker,controller", file.at});
+    if (table.find("zookeeper") == nullptr && with_role(file.services, Role::zookeeper).empty())
+      settings.set_default({"process.roles", "broker,controller", file.at});
   }
   add_topics(cluster_in(file, *site.symbols, own).topics, file, site);
   return settings;
@@ -250,10 +258,9 @@ Settings import_cluster(const ConfigFile& file, const ImportSite& site) {
   report_further_clusters(file, site.problems);
   if (const auto brokers = with_role(file.services, Role::broker); !brokers.empty()) {
     compare_count(brokers, site, "brokers", 3);
-    choose_release(
-        kafka_version_of(brokers.front().image, !with_role(file.services, Role::zookeeper).empty()),
-        brokers.front().image, site);
     const auto ensemble = with_role(file.services, Role::zookeeper);
+    choose_release(version_in_image(brokers.front().image, !ensemble.empty()),
+                   brokers.front().image, site, !ensemble.empty());
     compare_count(ensemble, site, "zookeeper", 1);
     Settings unread;
     for (const auto& service : with_role(file.services, Role::controller))

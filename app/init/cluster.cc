@@ -150,7 +150,10 @@ std::string add_assumed_cluster(const ClusterSource& development, Draft& draft) 
   table.parts.insert(table.parts.end(), {"default.replication.factor=3", "min.insync.replicas=2"});
   const auto text = draft.text_of(table);
   if (!text) return text.error().message;
-  if (config::parse_settings(*text).value("process.roles").empty())
+  const auto* deployment = development.deployment;
+  if (deployment != nullptr && config::parse_settings(*text).value("process.roles").empty() &&
+      (deployment->version.starts_with('3') ||
+       !with_role(deployment->file.services, Role::zookeeper).empty()))
     table.keys.emplace_back("zookeeper", "3");
   return draft.add(table);
 }

@@ -150,6 +150,7 @@ std::map<std::string, std::vector<Parameter>> action_parameters() {
       {"fail-http",
        {subject("stub"), option("status", Type::number), delay, option("drop"), count, length,
         option("path")}},
+      {"change-release", {subject("node"), subject("release")}},
       {"delay-request", {subject("node"), named("to"), named("for", Type::duration)}}};
   const std::map<std::string, std::vector<std::string>> with_only_a_subject{
       {"application", {"upgrade-streams"}},
@@ -160,6 +161,7 @@ std::map<std::string, std::vector<Parameter>> action_parameters() {
       {"node", {"expire-session", "impersonate", "stop-streams", "stop-worker"}},
       {"path", {"remove-znode"}},
       {"program", {"dump-threads", "stop-program"}},
+      {"release", {"raise-features"}},
       {"server", {"failover", "stop-postgres"}},
       {"service", {"rewind-listeners"}},
       {"table", {"drop-table"}},

@@ -161,8 +161,28 @@ class Adviser {
         return is_harm(each) && !runs_with(drawn, each).empty();
       });
     });
+    leave_to_fixes_of(drawn, only_here);
     std::ranges::move(fixer_.fix_scripted(early_sets_, only_here, is_harm),
                       std::back_inserter(early_));
+  }
+
+  /// Removes the runs that the usual fixes of the seeds' harms also cure. A fix for those runs
+  /// would come first, and could end a worse harm without naming it.
+  void leave_to_fixes_of(const Sample& drawn, Sample& runs) {
+    if (std::ranges::none_of(symptoms_in(runs), is_harm)) return;
+    auto sets = early_sets_;
+    for (const auto& symptom : symptoms_in(drawn)) {
+      const auto remedies = fixer_.remedies(early_sets_, symptom);
+      if (!is_harm(symptom) || remedies.empty()) continue;
+      for (const auto& change : remedies.front().changes) sets.push_back(change.set);
+    }
+    const auto cured = sets == early_sets_ ? Sample() : matrix_->runs(sets);
+    if (cured.empty()) return;
+    std::erase_if(runs, [&](const Observation* run) {
+      return std::ranges::none_of(run->symptoms, [&](const Symptom& each) {
+        return is_harm(each) && !runs_with(cured, each).empty();
+      });
+    });
   }
 
   /// False if the answer is not clear. The search on all seeds then reuses these runs.

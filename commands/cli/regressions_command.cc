@@ -10,6 +10,7 @@
 #include "harness/run/regression.h"
 #include "harness/run/runner.h"
 #include "harness/scenario/default_mix.h"
+#include "harness/scenario/default_platform.h"
 #include "harness/scenario/first_start.h"
 #include "harness/scenario/stored_defaults.h"
 #include "reports/machine/json_report.h"
@@ -54,6 +55,15 @@ std::optional<std::vector<Kept>> load_all(const std::string& folder, const Catal
     effective.sets = regression.sets;
     effective.defects = regression.defects;
     auto scenario = load(effective, catalog);
+    if (scenario && !regression.content_hash && leaves_platform_open(scenario->document)) {
+      effective.sets.push_back(format("cluster.version={}", zookeeper_kafka_version));
+      scenario = load(effective, catalog);
+      print_error(
+          format("logquake: notice: regression \"{}\" names no Kafka release, so it runs on {}; "
+                 "for that of "
+                 "`logquake run`, add \"cluster.version={}\" to its sets\n",
+                 regression.name, zookeeper_kafka_version, default_kafka_version));
+    }
     if (!scenario || !can_start_programs(*scenario)) {
       print_error(format("logquake: regression \"{}\" of {}/{} cannot be run\n", regression.name,
                          folder, regressions_file));

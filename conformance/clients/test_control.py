@@ -137,7 +137,7 @@ def test_a_lost_record_ends_the_session_and_shrinks(tmp_path):
 
 
 def test_a_planted_defect_is_found_through_a_real_client(tmp_path):
-    (tmp_path / "one.toml").write_text("[cluster]\nbrokers = 1\n")
+    (tmp_path / "one.toml").write_text("[cluster]\nbrokers = 1\nzookeeper = 1\n")
     with logquake.start(tmp_path / "one.toml", arguments=["--defect", "broker.stores-nothing"], out=tmp_path / "session") as platform:
         with Terminal(platform.addresses, tmp_path) as terminal:
             terminal.run("echo lost | kcat -b $KAFKA -P -t t -X message.timeout.ms=3000")

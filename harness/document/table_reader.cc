@@ -349,6 +349,7 @@ void TableReader::fail_expected(std::string_view key, std::string_view expected)
 }
 
 void TableReader::finish() {
+  constexpr std::size_t most_listed_keys = 28;
   if (table_ == nullptr) return;
   const std::vector<std::string> known(known_.begin(), known_.end());
   for (const auto& entry : table_->entries()) {
@@ -359,7 +360,7 @@ void TableReader::finish() {
         format("{}: unknown key{}", path_of(entry.key),
                is_misplaced
                    ? format("; write {} at the top of the file, above the first [table]", entry.key)
-                   : suggestion(entry.key, known)));
+                   : suggestion(entry.key, known, most_listed_keys)));
   }
   table_ = nullptr;
 }

@@ -12,6 +12,7 @@
 #include "harness/scenario/content_hash.h"
 #include "harness/scenario/covers_table.h"
 #include "harness/scenario/default_mix.h"
+#include "harness/scenario/default_platform.h"
 #include "harness/scenario/exam_file.h"
 #include "harness/scenario/fault_sequence.h"
 #include "harness/scenario/fault_writer.h"
@@ -85,6 +86,25 @@ Overrides with_secrets_restored(Overrides overrides, Scenario& scenario, Problem
   return overrides;
 }
 
+/// Whether a command has written the file into its output directory. Only those of 0.6 and before
+/// lack the key `defaults`.
+bool is_stored_scenario(const std::filesystem::path& file) {
+  constexpr auto results_beside =
+      std::to_array<std::pair<std::string_view, std::string_view>>({{"scenario", "result.json"},
+                                                                    {"scenario", "hunt.jsonl"},
+                                                                    {"example", "advice.json"},
+                                                                    {"matrix", "advice.json"},
+                                                                    {"finding", "test.json"},
+                                                                    {"model", "confirm.json"},
+                                                                    {"real", "confirm.json"}});
+  const auto stem = file.stem().string();
+  return std::ranges::any_of(results_beside, [&](const auto& each) {
+    std::error_code ignored;
+    return stem.substr(0, stem.find('-')) == each.first &&
+           exists(file.parent_path() / each.second, ignored);
+  });
+}
+
 /// Whether the document comes from a file that somebody writes, or from a run.
 enum class Origin : std::uint8_t { file, recorded_file, memory };
 
@@ -122,7 +142,9 @@ std::optional<Scenario> read(Value document, const std::string& asked_for, const
     scenario.lesson = *lesson;
     scenario.document.remove("lesson");
   }
-  name_defaults(scenario.document, current_defaults);
+  const bool is_stored = origin != Origin::memory && is_stored_scenario(problems.file());
+  name_defaults(scenario.document, is_stored ? former_defaults : current_defaults);
+  name_zookeeper_platform(scenario.document);
   const auto rehearsal = origin != Origin::file ? Rehearsal::none
                          : overrides.is_checked ? Rehearsal::judged
                                                 : Rehearsal::told;

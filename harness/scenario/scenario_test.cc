@@ -111,9 +111,9 @@ INSTANTIATE_TEST_SUITE_P(
                  "x.toml:1:1: fault.0: no fault in this step; did you mean \"power_loss\"?\n"
                  "x.toml:3:1: fault.0.power_los: unknown key; did you mean \"power_loss\"?\n"},
         BadInput{"[[fault]]\npower_loss = { node = \"trial-1\" }",
-                 "x.toml:1:1: fault.0: expected a trigger: at, on or after\n"},
+                 "x.toml:1:1: fault.0: expected a trigger: at, on, during or after\n"},
         BadInput{"[[fault]]\nat = \"1s\"\non = { fact = \"trial.ticked\" }\nheal_all = {}",
-                 "x.toml:1:1: fault.0: expected one of at, on and after\n"},
+                 "x.toml:1:1: fault.0: expected one of at, on, during and after\n"},
         BadInput{"[[fault]]\nat = \"1s\"\npower_loss = { node = \"trial-7\" }",
                  "x.toml:3:23: fault.0.power_loss.node: no node or role \"trial-7\"; did you mean "
                  "\"trial-1\"?\n"},

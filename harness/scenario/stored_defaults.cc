@@ -13,25 +13,25 @@ namespace logquake::scenario {
 namespace {
 
 /// 0.6 imported every Kafka 4 as 4.3, every other release as its default, and no zones.
-void use_former_imports(Value& cluster) {
+void use_former_imports(Value& cluster, bool had_version) {
   cluster.remove("zones");
   cluster.remove("rack_aware");
   const auto* version = cluster.find("version");
-  if (version == nullptr || !version->is(Value::Kind::text) || version->text() == "3.7") return;
+  if (version == nullptr || !version->is(Value::Kind::text)) return;
   if (version->text().starts_with('4')) {
     cluster.set("version", Value::of_text("4.3"));
-  } else {
+  } else if (!had_version) {
     cluster.remove("version");
   }
 }
 
 /// Built-in scenarios have gained `allow` and `first-start`, which say what 0.6 did by default.
-std::optional<Scenario> with_former_defaults(const Scenario& scenario) {
+std::optional<Scenario> with_former_defaults(const Scenario& scenario, bool had_version) {
   auto document = scenario.document;
   document.set(std::string(defaults_key), Value::of_text(std::string(former_defaults)));
   document.remove(first_start_key);
   remove_expectation_key(document, "allow");
-  if (auto* cluster = document.find("cluster")) use_former_imports(*cluster);
+  if (auto* cluster = document.find("cluster")) use_former_imports(*cluster, had_version);
   Problems ignored(scenario.asked_for);
   auto former =
       read_scenario(std::move(document), scenario.asked_for, *scenario.catalog, {}, ignored);
@@ -75,8 +75,13 @@ void use_recorded_defaults(Scenario& scenario, std::string_view content_hash) {
     return report::hex(candidate.content_hash()) == content_hash;
   };
   if (fits(scenario)) return;
-  if (auto former = with_former_defaults(scenario); former && fits(*former))
+  // The file may have stated its Kafka 3, or today's reader may have added that.
+  for (const bool had_version : {false, true}) {
+    auto former = with_former_defaults(scenario, had_version);
+    if (!former || !fits(*former)) continue;
     scenario = *std::move(former);
+    return;
+  }
 }
 
 }  // namespace logquake::scenario

@@ -134,6 +134,26 @@ class AdminSteps : public FaultSteps {
   StepResult clear_request_faults(const std::optional<std::string>& api = {}) {
     return step(StepWords("clear-request-faults").add("", api).line());
   }
+  /// Restarts each broker gracefully, and waits for complete ISRs in between.
+  StepResult rolling_restart() {
+    return step(StepWords("rolling-restart").line());
+  }
+  /// Spreads its partitions evenly over the brokers and racks.
+  StepResult reassign_topic(const std::string& topic) {
+    return step(StepWords("reassign-topic").add("", topic).line());
+  }
+  /// Starts it as a member of the cluster.
+  StepResult add_broker(const std::string& broker) {
+    return step(StepWords("add-broker").add("", broker).line());
+  }
+  /// Shuts the broker down for good, and with `drain` reassigns its partitions first.
+  StepResult remove_broker(const std::string& broker, bool drain = {}) {
+    return step(StepWords("remove-broker").add("", broker).add_flag("drain", drain).line());
+  }
+  /// The application flushes for at most so long, by default not at all, and exits. It starts again after 5 s.
+  StepResult stop_producer(const std::string& node, const std::optional<Duration>& flush = {}) {
+    return step(StepWords("stop-producer").add("", node).add("flush", flush).line());
+  }
   /// Stops the primary for good, promotes the standby, and gives it the primary's host name.
   StepResult failover(const std::string& server) {
     return step(StepWords("failover").add("", server).line());
@@ -173,6 +193,14 @@ class AdminSteps : public FaultSteps {
   /// The controller drops it at once, without waiting for its session to expire.
   StepResult unregister_broker(const std::string& broker) {
     return step(StepWords("unregister-broker").add("", broker).line());
+  }
+  /// Restarts a real broker or controller with that release. `all` restarts one after another, and waits for complete ISRs in between.
+  StepResult change_release(const std::string& node, const std::string& release) {
+    return step(StepWords("change-release").add("", node).add("", release).line());
+  }
+  /// Raises the feature levels of real controllers to those of a new cluster.
+  StepResult raise_features(const std::string& release) {
+    return step(StepWords("raise-features").add("", release).line());
   }
 };
 

@@ -300,6 +300,10 @@ class FaultSteps : public ClientSteps {
   StepResult hold(const std::string& site, const HoldOptions& options = {}) {
     return step(StepWords("hold").add("site", site).add("node", options.node).add("task", options.task).add("for", options.duration).line());
   }
+  /// Silences the open connections in both directions, while new ones work. The silenced ones are reset at the end.
+  StepResult half_open(const std::string& source, const std::string& destination, const std::optional<Duration>& duration = {}) {
+    return step(StepWords("half-open").add("from", source).add("to", destination).add("for", duration).line());
+  }
 };
 
 }  // namespace logquake::scenario

@@ -12,7 +12,7 @@ TEST(ProtocolLevel, OfAReleaseIsItsLastStep) {
   EXPECT_EQ(ProtocolLevel::of("2.7.1"), (ProtocolLevel{2, 7, 2}));
   EXPECT_EQ(ProtocolLevel::of("2.7-IV1"), (ProtocolLevel{2, 7, 1}));
   EXPECT_EQ(ProtocolLevel::of("3.7"), ProtocolLevel{});
-  for (const auto* text : {"", "2", "2.3", "2.9", "2.6-IV1", "2.70", "3.8", "latest"})
+  for (const auto* text : {"", "2", "2.3", "2.9", "2.6-IV1", "2.70", "4.0", "latest"})
     EXPECT_FALSE(ProtocolLevel::of(text)) << text;
 }
 

@@ -74,7 +74,6 @@ std::vector<std::string> release_names();
 Release release_named(std::string_view name, bool is_kraft = true);
 
 inline Release kafka_3_7() { return release_named("3.7", false); }
-inline Release kafka_3_7_kraft() { return release_named("3.7"); }
 inline Release kafka_4_3() { return release_named("4.3"); }
 
 }  // namespace logquake::kafka

@@ -39,8 +39,8 @@ void change_to_4_0(Release& release) {
 
 void change_to_4_1(Release& release) { release.features.eligible_leader_replicas = true; }
 
-const std::vector<ReleaseRow>& release_rows() {
-  static const std::vector<ReleaseRow> rows{
+std::vector<ReleaseRow> release_rows() {
+  return {
       {"3.7",
        19,
        {{ApiKey::produce, 0, 10},
@@ -146,7 +146,6 @@ const std::vector<ReleaseRow>& release_rows() {
       {"4.3", 30, {{ApiKey::describe_log_dirs, 1, 5}}},
       // ApiVersions 5, TxnOffsetCommit 6 and DeleteGroups 3 have no codecs, so they are not offered.
       {"4.4", 33}};
-  return rows;
 }
 
 void set_api(Release& release, const Release::Api& api) {

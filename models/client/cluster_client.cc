@@ -145,6 +145,10 @@ Outcome<> ClusterClient::refresh() {
     if (auto brokers = metadata_.brokers(); brokers != known)
       node_.record(client::BrokersLearnt{config_.client_id, std::move(brokers)});
     refreshed_at_ = node_.now();
+    if (const auto spread =
+            std::min(config_.library->metadata_age_spread, config_.metadata_max_age);
+        spread > Duration::zero())
+      refreshed_at_ -= node_.random().between(Duration::zero(), spread);
     seeks_metadata_since_.reset();
     last_refresh_ = {};
   } else {

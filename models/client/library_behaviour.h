@@ -33,6 +33,8 @@ struct LibraryBehaviour {
   /// After a request has timed out, it asks for metadata within this time, or never.
   std::optional<Duration> refresh_after_timeout = Duration::zero();
   Duration metadata_min_age{};
+  /// Each periodic refresh comes earlier by a drawn time of up to this.
+  Duration metadata_age_spread{};
   BrokerChoice broker_choice = BrokerChoice::least_loaded;
   bool has_coordinator_connection = true;
   /// With acks=0 it never reads, so it writes one more request to a connection that has closed.

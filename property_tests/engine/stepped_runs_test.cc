@@ -13,11 +13,11 @@ namespace {
 using namespace scenario;
 using Names = std::vector<std::string>;
 
-Scenario billing() {
+Scenario billing(const std::string& version = "4.3") {
   return example_mistake(
       "latest", "loss",
       {"workload.1.properties=auto.offset.reset=earliest\nenable.auto.commit=false",
-       "workload.1.has_offsets=true"});
+       "workload.1.has_offsets=true", "cluster.version=" + version});
 }
 
 RC_GTEST_PROP(SteppedRuns, ReplayWithTheSameFingerprintWhateverWasRead, ()) {
@@ -104,7 +104,7 @@ TEST(SteppedRuns, ShowAFailoverAndAWriteThatWaits) {
 
 // A broker that restarts within its ZooKeeper session cannot register for 18 s.
 TEST(SteppedRuns, AnAttackWaitsUntilTheClusterHasRecovered) {
-  SteppedRun run(billing());
+  SteppedRun run(billing("3.7"));
   for (const auto* words : {"kill broker-1", "advance 2s", "restart broker-1", "attack 1078"})
     run.step(words);
 

@@ -88,7 +88,7 @@ std::vector<Choice> connect_keys() {
                     "whether the single worker runs as `connect-standalone`: offsets in a file, "
                     "connectors in memory"),
         file_key("properties", "connect-distributed.properties, or connect-standalone.properties"),
-        text_key("debezium", "the image's, or 2.7",
+        text_key("debezium", "the image's; else 3.6, or 2.7 with Kafka 3.7",
                  "Debezium's version in all connectors and transformations"),
         boolean_key("restarts_failed", operations.restarts_failed,
                     "whether, after the workloads have ended and all faults have healed, an "

@@ -259,7 +259,7 @@ std::vector<ExcuseCase> connect_cases() {
          if (fact.table.starts_with("copy.")) fact.before.back().value = "0";
        })},
       {"cdc.dropped-delete",
-       {mirrored(by_key, "\"delete from items where id = {n} - 7\"")},
+       {runs::on_kafka_3_7(mirrored(by_key, "\"delete from items where id = {n} - 7\""))},
        judged_as({"connector.1.json/delete.enabled=true",
                   "connector.1.json/transforms.unwrap.drop.tombstones=false"})},
   };

@@ -53,7 +53,7 @@ fault = [{ at = "2s", power_loss = { nodes = ["zookeeper-1"] } },
 const std::string wiped_broker = R"(
 length = "40s"
 faults.unrestricted = true
-cluster = { brokers = 1, properties = "offsets.topic.replication.factor=1" }
+cluster = { version = "3.7", brokers = 1, properties = "offsets.topic.replication.factor=1" }
 topic = [{ name = "orders", properties = "flush.messages=1" }]
 workload = [{ type = "produce", topic = "orders", count = 20 }]
 fault = [{ at = "5s", wipe_disk.node = "broker-1" }, { at = "30s", restart.node = "broker-1" }]
@@ -71,6 +71,12 @@ every = "100ms"
 count = 100
 library = "kafkajs"
 properties = "enable.idempotence=true"
+[[workload]]
+type = "consume"
+topics = ["orders"]
+[[expect]]
+checker = "order-per-key"
+allow = ["loss"]
 )";
 
 const std::string wiped_gossip = R"(

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "harness/document/value.h"
+#include "harness/scenario/default_platform.h"
 #include "importers/client_libraries.h"
 #include "scenarios/common/section.h"
 #include "scenarios/kafka/excuses.h"
@@ -83,7 +84,7 @@ class KafkaRemedies {
     if (is({excuses::late_transaction_request})) {
       auto& remedy = next(
           Phrase("Brokers and producers need Kafka 4, and the feature transaction.version=2."));
-      if (!cluster_.key("version").starts_with('4')) cluster_.set_key(remedy, "version", "\"4.3\"");
+      if (kafka_version_of(document_) < "4.0") cluster_.set_key(remedy, "version", "\"4.3\"");
       if (cluster_.key("quorum") == "zookeeper") cluster_.set_key(remedy, "quorum", "\"kraft\"");
       cluster_.set_key(remedy, "transaction_version", "2");
     }

@@ -108,17 +108,16 @@ std::vector<Choice> cluster_keys() {
         number_key("zookeeper", 1, most_zookeeper_servers, format("{}", cluster.zookeeper_servers),
                    "number of ZooKeeper servers, named `zookeeper-1` and so on"),
         text_key(
-            "version", "3.7",
+            "version", "4.3",
             "the Kafka release, from \"3.7\" to \"4.4\"; an image's tag or a `version` in your "
-            "files chooses it too"),
+            "files chooses it too. A scenario that names ZooKeeper gets \"3.7\""),
         boolean_key(
             "upgraded", false,
             "whether the cluster was upgraded from Kafka 3, and still lacks eligible leader "
             "replicas and transaction protocol 2"),
-        text_key("quorum", "zookeeper",
-                 "\"zookeeper\" or \"kraft\"; KRaft is the default from version 4.0 on, and with "
-                 "`controllers` "
-                 "or `process.roles`"),
+        text_key("quorum", "kraft",
+                 "\"zookeeper\" or \"kraft\"; modelled Kafka 3 has ZooKeeper, unless "
+                 "`controllers` or `process.roles` is set"),
         number_key("controllers", 1, most_zookeeper_servers, "3",
                    "KRaft: number of voters. By default as in `controller.quorum.voters`; 1 with "
                    "fewer than three combined nodes"),
@@ -141,8 +140,8 @@ std::vector<Choice> cluster_keys() {
                     "whether the cluster is a guess: `aimed` then takes down one broker at a time, "
                     "unless a topic has unsafe settings"),
         boolean_key("administered", false,
-                    "whether random admin operations (`deed`) also add partitions, reassign them "
-                    "and change topic settings"),
+                    "whether hunts and properties also operate the cluster: `aimed` then restarts, "
+                    "reassigns, scales and stops producers, and `deed` changes topics"),
         file_key("properties", "server.properties, the same for each broker"),
         file_key("zoo_cfg",
                  "zoo.cfg, the same for each server; its `server.N` lines only set the number of "
@@ -161,6 +160,9 @@ std::vector<Choice> cluster_keys() {
          "real brokers: topics to create first, each with `topic`, `replicas` (a list of broker "
          "ids for each partition) and `configs`"},
         text_key("release", "", "real servers and `confirm`: a Kafka of `setup --kafka-version`"),
+        {"releases", "a table", "", "real servers that start with another release, by node"},
+        text_key("upgrade_to", "",
+                 "real servers: a release to which the cluster is upgraded during the run"),
         text_key(
             "log_level", "error",
             "real servers' lines in the timeline: \"error\", \"warn\", \"info\" or \"debug\"")}},

@@ -2,6 +2,7 @@
 logquake_library(platform
   SOURCES
     attacks.cc
+    operation_attacks.cc
     ledger/client_outages.cc
     ledger/client_states.cc
     ledger/next_hop.cc
@@ -43,6 +44,7 @@ logquake_library(platform
     views/sql_failures.cc
     wire/doors.cc
     workloads/cluster_operations.cc
+    workloads/cluster_operator.cc
     workloads/kafka_actions.cc
     workloads/operator.cc
     world/dead_ends.cc
@@ -72,6 +74,7 @@ logquake_test(platform
     service_runs/patience_test.cc
     service_runs/postgres_cdc_test.cc
     service_runs/postgres_runs_test.cc
+    service_runs/default_platform_test.cc
     service_runs/releases_test.cc
     service_runs/request_faults_test.cc
     service_runs/service_runs_test.cc

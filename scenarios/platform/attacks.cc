@@ -13,6 +13,7 @@
 #include "harness/scenario/attack.h"
 #include "models/broker/config.h"
 #include "models/protocol/internal_topics.h"
+#include "scenarios/platform/operation_attacks.h"
 #include "scenarios/zookeeper/attacks.h"
 #include "sim/base/format.h"
 #include "sim/base/properties_text.h"
@@ -71,6 +72,7 @@ class BrokerAttacks {
       : brokers_(Cluster(plan.cluster).broker_nodes()),
         detection_(broker_failure_detection(plan.cluster)),
         writes_end_(end_of_writes(plan)),
+        has_former_defaults_(plan.has_former_defaults),
         is_kraft_(plan.cluster.release.features.kraft),
         are_voters_(is_kraft_ && !plan.cluster.has_separate_controllers && brokers_.size() > 1) {}
 
@@ -140,12 +142,16 @@ class BrokerAttacks {
     return back + catch_up;
   }
 
-  /// The broker that stores a group's offsets loses power, and their readers start again.
+  /// The broker that stores a group's offsets loses power, and their readers start again. Without
+  /// a group, the leader of another partition does.
   Duration cut_coordinator_power(AttackScript& script) const {
-    auto victims = script.targets.leader_roles;
-    std::erase_if(victims, [](const std::string& role) {
-      return !role.starts_with(format("leader-of:{}-", kafka::offsets_topic));
-    });
+    const auto leaders = [&script](const std::string& prefix) {
+      auto roles = script.targets.leader_roles;
+      std::erase_if(roles, [&](const std::string& role) { return !role.starts_with(prefix); });
+      return roles;
+    };
+    auto victims = leaders(format("leader-of:{}-", kafka::offsets_topic));
+    if (victims.empty() && !has_former_defaults_) victims = leaders("leader-of:");
     if (victims.empty()) victims.emplace_back("any broker");
     const auto committed = script.span(7s, 12s);  // after a rebalance and an auto-commit
     const bool is_named = must_name_victims(script.targets);
@@ -235,6 +241,7 @@ class BrokerAttacks {
   std::vector<std::string> brokers_;
   Duration detection_;
   Duration writes_end_;
+  bool has_former_defaults_;
   bool is_kraft_;
   bool are_voters_;  // the brokers are the quorum too
 };
@@ -345,6 +352,8 @@ void add_connect_attacks(const KafkaPlan& plan, std::vector<Attack>& attacks) {
 
 void add_attacks(const KafkaPlan& plan, bool is_cluster_assumed, FaultTargets& targets) {
   if (plan.cluster.brokers > 0) add_broker_attacks(plan, is_cluster_assumed, targets.attacks);
+  if (plan.is_administered && !plan.has_former_defaults)
+    add_operation_attacks(plan, targets.attacks);
   if (!plan.consume.empty()) add_consumer_attacks(plan, is_cluster_assumed, targets.attacks);
   if (plan.cluster.connect_workers > 0) add_connect_attacks(plan, targets.attacks);
   if (!plan.cluster.databases.empty()) targets.attacks.push_back({cut_database_power, 5});

@@ -61,16 +61,15 @@ class AimedFaults : public ::testing::Test {
 };
 
 TEST_F(AimedFaults, HarmEachMistakeButNotASoundConfiguration) {
-  for (const auto* length : {"length=20s", "length=60s"}) {
-    EXPECT_EQ(harmed_runs(sound({length})), 0) << length;
+  // KRaft has no session that an attack could expire, so its attacks need the longer runs.
+  for (const auto& [version, length] : {std::pair("cluster.version=3.7", "length=20s"),
+                                        {"cluster.version=3.7", "length=60s"},
+                                        {"cluster.version=4.3", "length=60s"}}) {
+    SCOPED_TRACE(format("{} {}", version, length));
+    EXPECT_EQ(harmed_runs(sound({version, length})), 0);
     for (const auto& mistake : mistakes_)
-      EXPECT_EQ(harmed_runs(sound({length, mistake})), 3) << length << " " << mistake;
+      EXPECT_EQ(harmed_runs(sound({version, length, mistake})), 3) << mistake;
   }
-}
-
-TEST_F(AimedFaults, TellTheMinimumOfReplicasOnCombinedKraftNodes) {
-  EXPECT_EQ(harmed_runs(sound({"cluster.version=4.3", "length=60s"})), 0);
-  EXPECT_EQ(harmed_runs(sound({"cluster.version=4.3", "length=60s", mistakes_.front()})), 3);
 }
 
 TEST_F(AimedFaults, DependOnTimeoutsButNotOnDurabilitySettings) {
@@ -117,7 +116,7 @@ TEST_F(AimedFaults, ReplayAsScriptedStepsAndWaitForTheirTime) {
 TEST_F(AimedFaults, DoNotRestartAFollowerWhileTheLastInSyncReplicaWaitsForItsPowerLoss) {
   const auto kafka = LOGQUAKE_SOURCE_DIR + "/benchmarks/sound/kafka.toml";
   constexpr std::uint64_t seed = 6300929;
-  const auto scenario = aimed(kafka);
+  const auto scenario = aimed(kafka, {"cluster.version=3.7"});
   // Its second attack restarts the broker that it has killed. Here it comes 3 s after its limit.
   auto overlapping = concrete(scenario, catalog_, seed, strategy_for(scenario, seed)).value();
   auto& on = std::get<sim::OnFact>(overlapping.plan.steps.at(3).when);
@@ -128,7 +127,8 @@ TEST_F(AimedFaults, DoNotRestartAFollowerWhileTheLastInSyncReplicaWaitsForItsPow
 }
 
 TEST_F(AimedFaults, WaitForASinkWhoseJoinGroupIsLostAndWhoseBacklogOnlyRepeatsRows) {
-  const auto scenario = aimed(LOGQUAKE_SOURCE_DIR + "/benchmarks/sound/mariadb.toml");
+  const auto scenario =
+      aimed(LOGQUAKE_SOURCE_DIR + "/benchmarks/sound/mariadb.toml", {"cluster.version=3.7"});
 
   const auto report = run(scenario, {.seed = 9300004}).report;
 

@@ -58,7 +58,8 @@ class RealScenario : public ::testing::Test {
 };
 
 TEST_F(RealScenario, RefusesRealBrokersWithZooKeeperAndAnUnknownBroker) {
-  EXPECT_PRED2(has, runs::Played(producer + "[cluster]\nruntime = \"real\"\n").refusal,
+  EXPECT_PRED2(has,
+               runs::Played(producer + "[cluster]\nruntime = \"real\"\nzookeeper = 1\n").refusal,
                "test.toml:9");
   EXPECT_PRED2(has,
                runs::Played(producer + "[cluster]\nruntime = \"real\"\nversion = \"4.3\"\n"

@@ -146,7 +146,7 @@ TEST(Connection, AForgottenOneIsSilentWhileANewOneWorks) {
 
     ASSERT_TRUE(forgotten->send(Ping{1}).ok());
     ASSERT_TRUE(fresh->send(Ping{2}).ok());
-    EXPECT_TRUE(forgotten->receive(1h).is(ErrorCode::timed_out));
+    EXPECT_TRUE(forgotten->receive(10min).is(ErrorCode::timed_out));
     EXPECT_TRUE(fresh->receive(1s).ok());
 
     simulation.network().reset_forgotten(episode);

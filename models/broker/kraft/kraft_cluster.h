@@ -16,6 +16,8 @@ struct KraftCluster {
   bool has_dynamic_voters = false;
   bool joins_automatically = false;
   std::map<BrokerId, std::int32_t> formats{};  // how often each node has started on an empty disk
+  /// Every node applies each batch, and again after a restart, but a run decodes it only once.
+  std::map<Bytes, MetadataBatch> decoded_batches{};
 };
 
 /// Asks the controllers in turn, for up to 30 s, until the active one answers. Blocks.

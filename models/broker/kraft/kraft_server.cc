@@ -116,7 +116,9 @@ void KraftServer::apply_committed() {
     constexpr std::int64_t no_op_bytes = 72;  // of a real batch with one NoOpRecord
     bytes_since_snapshot_ += no_op_bytes + std::ssize(entry.data);
     if (entry.data.empty()) continue;
-    const auto batch = batch_in(entry.data);
+    const auto [decoded, is_new] = cluster_.decoded_batches.try_emplace(entry.data);
+    if (is_new) decoded->second = batch_in(entry.data);
+    const auto& batch = decoded->second;
     show_step(node_, MetadataReplayed{{}, applied_end_, batch});
     cluster_.trace.on_committed(node_, config_, applied_end_, ControllerEpoch(entry.epoch), state_,
                                 batch);

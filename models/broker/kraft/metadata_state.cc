@@ -52,8 +52,13 @@ TopicSettings MetadataState::settings_at(const std::string& entity) const {
 }
 
 std::string MetadataState::setting_of(const std::string& topic, const std::string& name) const {
-  auto own = settings_at(topic_entity(topic))[name];
-  return own.empty() ? settings_at(broker_entity(std::nullopt))[name] : own;
+  for (const auto& entity : {topic_entity(topic), broker_entity(std::nullopt)}) {
+    const auto settings = configs.find(entity);
+    if (settings == configs.end()) continue;
+    const auto value = settings->second.find(name);
+    if (value != settings->second.end() && !value->second.empty()) return value->second;
+  }
+  return {};
 }
 
 std::size_t MetadataState::min_isr(const PartitionRecord& partition, std::int32_t otherwise) const {

@@ -89,14 +89,15 @@ void MetadataPublisher::publish(kraft::MetadataState state) {
     const bool is_deleted =
         topic == state.topics.end() || topic->second != published_.topics.at(id.topic);
     if (is_deleted) deleted.push_back(id);
-    if (hosts(published_, id) && (is_deleted || !hosts(state, id))) data_.replicas.remove(id);
+    if (kraft::has(partition.replicas, data_.config.broker_id) && (is_deleted || !hosts(state, id)))
+      data_.replicas.remove(id);
   }
   apply_settings(state);
   replace_image(state);
   if (!deleted.empty()) data_.groups.on_deleted(deleted);
   const auto cause = node_.cause();
   for (const auto& [id, each] : state.partitions) {
-    if (!hosts(state, id) ||
+    if (!kraft::has(each.replicas, data_.config.broker_id) ||
         (data_.replicas.hosted(id) != nullptr && published_.partitions[id] == each))
       continue;
     node_.set_cause(cause);

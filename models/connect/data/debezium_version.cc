@@ -112,6 +112,19 @@ std::string debezium_3_setting(const Properties& connector) {
   return {};
 }
 
+std::string outdated_setting(const Properties& connector) {
+  for (const auto& life : setting_lives) {
+    if (life.until > parse_debezium_version(newest_debezium)) continue;
+    for (const auto& [name, value] : connector) {
+      if (is_about(life, connector, name, value)) return name;
+    }
+  }
+  // Debezium 2.0 has renamed it.
+  constexpr auto former_prefix = "database.server.name";
+  return connector.contains(former_prefix) && !connector.contains("topic.prefix") ? former_prefix
+                                                                                  : "";
+}
+
 std::string implied_debezium(const Properties& connector) {
   return debezium_3_setting(connector).empty() ? stated_debezium(connector) : newest_debezium;
 }

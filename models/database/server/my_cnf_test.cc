@@ -58,8 +58,7 @@ TEST(MyCnf, TakesMySqlOptionsAndDefaultsWithOneNotice) {
 
   ASSERT_TRUE(report.ok());
   ASSERT_EQ(report.notices.size(), 1U);
-  for (const auto* named :
-       {"!includedir", "gtid_mode", "mysqlx", "collation_server", "sync_binlog=1"})
+  for (const auto* named : {"!includedir", "mysqlx", "collation_server", "sync_binlog=1"})
     EXPECT_NE(report.notices[0].message.find(named), std::string::npos) << named;
   EXPECT_EQ(settings.binlog->format, "ROW");
   EXPECT_EQ(settings.binlog->groups_between_syncs, 1);

@@ -117,6 +117,12 @@ std::string read_debezium(const Value& document, TableReader& table, bool is_rea
         table.place_of("debezium_release"),
         format(R"(connect.debezium_release needs runtime = "real"; the model of Debezium {} runs)",
                version));
+  if (const auto setting = setting_of_debezium_2(document); !is_real && !setting.empty())
+    table.problems().inform(
+        table.table_value().place,
+        format("a connector's {} is not valid in Debezium 3.6, so the workers run 2.7; `debezium` "
+               "in [connect] chooses another version",
+               setting));
   return is_real && !table.has("plugins") ? connect::newest_debezium : version;
 }
 

@@ -21,7 +21,7 @@ namespace {
 struct ZoneLayout {
   std::map<std::string, std::vector<std::string>> zones;
   std::vector<std::string> voters;
-  bool are_voters_assumed = false;
+  std::set<std::string> in_assumed_zones;
   int usual_min_insync = 1;
   std::map<std::string, int> min_insync{};  // by topic
 };
@@ -108,13 +108,14 @@ class WritesSurviveZones : public Checker {
                   Phrase("{} of its {} replicas are there, and min.insync.replicas is {}", inside,
                          partition.replicas, needed)};
     if (2 * voters < std::ssize(layout_.voters)) return std::nullopt;
+    const bool is_assumed = std::ranges::any_of(layout_.voters, [&](const auto& node) {
+      return contains(zone, node) && layout_.in_assumed_zones.contains(node);
+    });
     const auto why =
         Phrase("{} of the quorum's {} members are there, so no leader or ISR can change", voters,
                layout_.voters.size());
-    return Stop{
-        name, "",
-        layout_.are_voters_assumed ? Phrase("{} (assumed; [[zone]] places them)", why) : why,
-        is_inside(partition.leader)};
+    return Stop{name, "", is_assumed ? Phrase("{} (assumed; [[zone]] places them)", why) : why,
+                is_inside(partition.leader)};
   }
 
   void note_send(const kafka::client::RecordSent& send, Instant now) {
@@ -145,10 +146,7 @@ class WritesSurviveZones : public Checker {
 }  // namespace
 
 CheckerFactory writes_survive_zones(const KafkaPlan& plan) {
-  ZoneLayout layout{plan.zones, quorum_nodes(plan.cluster)};
-  layout.are_voters_assumed = std::ranges::any_of(layout.voters, [&plan](const auto& node) {
-    return plan.nodes_in_assumed_zones.contains(node);
-  });
+  ZoneLayout layout{plan.zones, quorum_nodes(plan.cluster), plan.nodes_in_assumed_zones};
   layout.usual_min_insync = brokers_of(plan).topic_defaults.min_insync_replicas;
   for (const auto& topic : plan.operations.topics) {
     if (const auto own = topic.configs.find("min.insync.replicas"); own != topic.configs.end())

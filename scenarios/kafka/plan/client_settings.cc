@@ -14,10 +14,16 @@ namespace {
 constexpr std::string_view kafkajs_differences =
     "failed sends, duplicates and stalls after a broker's failure";
 
+constexpr std::string_view java_differences =
+    "the numbers of duplicates and failed sends, and the length of stalls";
+
 /// The libraries that conformance/libraries runs, and where their models differ from them.
 constexpr std::pair<std::string_view, std::string_view> compared_libraries[] = {
-    {"java", ""},
-    {"spring", ""},
+    {"java", java_differences},
+    {"spring", java_differences},
+    {"spring-cloud-stream", java_differences},
+    {"quarkus", java_differences},
+    {"confluent-js", "the number of duplicates, and the length of stalls"},
     {"librdkafka", "the number of duplicates, and timeouts in transactions"},
     {"confluent-kafka", "the number of duplicates, and timeouts in transactions"},
     {"kafka-python", "the number of duplicates, and clients that never recover from an error"},
@@ -95,7 +101,7 @@ ClientProfile read_profile(TableReader& parameters, const ClusterSettings& clust
   if (compared == std::end(compared_libraries)) {
     parameters.problems().leave_out(format(
         "the code of {}: a model stands in for it, and was never compared with it", library->name));
-  } else if (!compared->second.empty()) {
+  } else {
     parameters.problems().leave_out(
         format("the code of {}: a model stands in for it, and can differ in {}", library->name,
                compared->second));

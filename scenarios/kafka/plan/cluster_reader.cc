@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "harness/scenario/default_platform.h"
 #include "harness/scenario/stored_defaults.h"
 #include "models/broker/config.h"
 #include "models/zookeeper/zoo_cfg.h"
@@ -56,7 +57,7 @@ void read_cluster(TableReader& root, KafkaPlan& plan) {
   auto& cluster = plan.cluster;
   read_zookeeper(*table, cluster);
   cluster.brokers = static_cast<int>(table->integer("brokers", 3, 1, most_brokers));
-  for (const auto* key : {"runtime", "placement", "log_level", "release"})
+  for (const auto* key : {"runtime", "placement", "log_level", "release", "releases", "upgrade_to"})
     table->know(key);                                   // read by scenarios/real_kafka
   static_cast<void>(table->boolean("assumed", false));  // read by scenarios/platform
   if (table->has("release") && table->text("runtime") != "real")
@@ -74,7 +75,7 @@ void read_cluster(TableReader& root, KafkaPlan& plan) {
     cluster.broker_properties += format("\n{}={}\n", setting, cluster.brokers);
   plan.broker_text = read_properties(cluster.broker_properties);
   const auto& parsed = plan.broker_text;
-  read_release(*table, parsed, cluster);
+  read_release(*table, kafka_version_of(root.table_value()), parsed, cluster);
   plan.operations.brokers = cluster.brokers;
   plan.spare_brokers =
       static_cast<int>(table->integer("spare_brokers", 0, 0, most_brokers - cluster.brokers));

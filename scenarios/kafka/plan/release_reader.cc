@@ -6,8 +6,10 @@
 #include <string>
 #include <vector>
 
+#include "harness/scenario/default_platform.h"
 #include "scenarios/common/limits.h"
 #include "scenarios/common/settings_text.h"
+#include "sim/base/contains.h"
 #include "sim/base/setting_values.h"
 #include "sim/base/text.h"
 
@@ -65,9 +67,13 @@ void notice_removed_settings(TableReader& table, const PropertiesText& parsed,
 
 }  // namespace
 
-void read_release(TableReader& table, const PropertiesText& parsed, ClusterSettings& cluster) {
+void read_release(TableReader& table, const std::string& usual_version,
+                  const PropertiesText& parsed, ClusterSettings& cluster) {
   auto properties = parsed.values();
-  const auto version = table.choice("version", kafka::release_names(), "3.7");
+  const auto names = kafka::release_names();
+  const auto version = table.choice(
+      "version", names,
+      contains(names, usual_version) ? std::string_view(usual_version) : default_kafka_version);
   const bool is_kafka_4 = version >= "4.0";
   const auto is_set = [&properties](const char* name) {
     return properties.contains(name) && !properties[name].empty();
@@ -75,8 +81,9 @@ void read_release(TableReader& table, const PropertiesText& parsed, ClusterSetti
   const bool has_roles = is_set("process.roles") || is_set("controller.quorum.voters");
   const bool names_zookeeper = table.has("zookeeper") || table.has("zoo_cfg");
   const bool asks_for_kraft =
-      is_kafka_4 || (!names_zookeeper &&
-                     (has_roles || table.has("controllers") || table.has("separate_controllers")));
+      is_kafka_4 ||
+      (!names_zookeeper && (has_roles || table.text("runtime") == "real" ||
+                            table.has("controllers") || table.has("separate_controllers")));
   const bool is_kraft = table.choice("quorum", {"zookeeper", "kraft"},
                                      asks_for_kraft ? "kraft" : "zookeeper") == "kraft";
   if (is_kafka_4 && !is_kraft)

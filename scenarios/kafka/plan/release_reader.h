@@ -7,6 +7,7 @@
 namespace logquake::scenario {
 
 /// After the brokers and their properties are read.
-void read_release(TableReader& table, const PropertiesText& parsed, ClusterSettings& cluster);
+void read_release(TableReader& table, const std::string& usual_version,
+                  const PropertiesText& parsed, ClusterSettings& cluster);
 
 }  // namespace logquake::scenario

@@ -335,10 +335,13 @@ std::vector<GroupBehind> ClusterWorld::groups_behind(std::size_t most) const {
   for (const auto& group : plan_.consume) {
     if (!group.is_awaited) continue;
     const auto& name = group.workload.config.find("group.id")->second;
-    for (const auto& [partition, state] : view_->partitions()) {
-      const auto topic = partition.topic;
-      const auto& topics = group.workload.topics;
-      if (std::find(topics.begin(), topics.end(), topic) == topics.end()) continue;
+    const auto& topics = group.workload.topics;
+    if (topics.empty()) continue;
+    // This runs after each event, and most partitions are internal ones, which sort first.
+    const auto& all = view_->partitions();
+    for (const auto& [partition, state] : std::ranges::subrange(
+             all.lower_bound(kafka::TopicPartition{std::ranges::min(topics), 0}), all.end())) {
+      if (std::find(topics.begin(), topics.end(), partition.topic) == topics.end()) continue;
       const auto next = group.workload.producer.contains("transactional.id")
                             ? view_->committed_in_transactions(name, partition)
                             : view_->delivered(name, partition);

@@ -64,8 +64,8 @@ TEST(Ledger, CountsWhatAGroupSkipsByLatest) {
 }
 
 TEST(Ledger, ForbidsAHarmOnlyInItsScope) {
-  const auto text =
-      copied_items() + twenty_orders + billing("properties = \"auto.offset.reset=latest\"");
+  const auto text = on_kafka_3_7(copied_items()) + twenty_orders +
+                    billing("properties = \"auto.offset.reset=latest\"");
   const auto verdict_of = [&text](std::string_view ban) {
     return Played(text, forbidding(ban)).report.verdict;
   };
@@ -95,7 +95,8 @@ TEST(Ledger, CountsRowsThatOverwriteEachOther) {
 }
 
 TEST(Ledger, CountsDeletedRowsThatStayInTheCopy) {
-  const auto text = copied_items("pk.mode=record_key", "\"delete from items where id = {n} - 7\"");
+  const auto text =
+      on_kafka_3_7(copied_items("pk.mode=record_key", "\"delete from items where id = {n} - 7\""));
 
   EXPECT_EQ(columns_to(Played(text), "table copy.items"),
             "10: 7 once, 3 stale (transforms.unwrap)");

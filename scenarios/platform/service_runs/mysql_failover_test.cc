@@ -1,7 +1,7 @@
 // MySqlConnector after a failover. conformance/cdc/mysql-failover has the same cases on a real MySQL.
 #include <gtest/gtest.h>
 
-#include "scenarios/platform/service_runs/runs_testing.h"
+#include "scenarios/platform/service_runs/pipelines_testing.h"
 
 namespace logquake::scenario::mysql_failover_test {
 namespace {
@@ -61,11 +61,7 @@ curl -X PUT -H "Content-Type: application/json" localhost:8083/connectors/source
                        config("database-1"), config("standby")));
 }
 
-std::size_t events_with(const Played& run, std::string_view text) {
-  return static_cast<std::size_t>(
-      std::ranges::count_if(run.facts("connect.record-read"),
-                            [text](const auto& each) { return has(each.sentence, text); }));
-}
+std::string captured(const Played& run) { return runs::columns_to(run, "topic cdc.shop.items"); }
 
 constexpr std::string_view stop_replication =
     R"({ at = "15s", invoke = { action = "run-sql", argument = "standby: STOP SLAVE" } },)";
@@ -78,7 +74,7 @@ TEST(MySqlFailover, ResumesFromTheGtidSet) {
 
   EXPECT_EQ(run.trouble(), "");
   EXPECT_EQ(run.count("connect.task-failed"), 0U);
-  EXPECT_EQ(events_with(run, "late"), 1U);
+  EXPECT_EQ(captured(run), "21: 21 once");
 }
 
 TEST(MySqlFailover, FailsWithoutGtids) {
@@ -91,9 +87,7 @@ TEST(MySqlFailover, TakesAnErrantTransactionForTheLastOneThatItHasRead) {
   const auto run = play({.earlier_faults = errant_row});
 
   EXPECT_EQ(run.count("connect.task-failed"), 0U);
-  EXPECT_EQ(events_with(run, "errant"), 0U);
-  EXPECT_EQ(events_with(run, "n20"), 2U);
-  EXPECT_EQ(events_with(run, "late"), 1U);
+  EXPECT_PRED2(has, captured(run), "22: 20 once, 1 duplicated, 1 lost");
 }
 
 TEST(MySqlFailover, FailsOnAStandbyThatLacksWhatTheConnectorHasRead) {

@@ -22,7 +22,8 @@ version = "{}"
 properties = "offsets.topic.num.partitions=2\noffsets.topic.replication.factor=2"
 {}
 )",
-                         length, faults, GetParam(), cluster));
+                         length, faults, GetParam(), cluster),
+                  {.is_checked = true});
   }
 
   static std::string invoke(std::string_view at, std::string_view action,
@@ -57,8 +58,8 @@ TEST_P(ClusterOperation, ASpareBrokerGetsPartitionsOnlyByAReassignment) {
 
   EXPECT_EQ(idle.trouble() + used.trouble(), "");
   EXPECT_EQ(idle.count("operator.acted", "done"), 1U);
-  EXPECT_EQ(idle.count("broker.became-leader", "broker 4"), 0U);
-  EXPECT_GT(used.count("broker.became-leader", "broker 4"), 0U);
+  EXPECT_EQ(idle.count("broker.batch-appended", "broker 4"), 0U);
+  EXPECT_GT(used.count("broker.batch-appended", "broker 4"), 0U);
 }
 
 TEST_P(ClusterOperation, ARemovedBrokerStaysAwayAndKeepsItsReplicasUnlessItIsDrained) {
@@ -83,6 +84,55 @@ TEST_P(ClusterOperation, AProducerExitsAfterItsFlushOrItsTimeout) {
   EXPECT_PRED2(has, exit_after(""), "without a flush");
   EXPECT_PRED2(has, exit_after("flush=1s"), "flush has timed out");
   EXPECT_PRED2(has, exit_after("flush=20s"), "has flushed");
+}
+
+TEST_P(ClusterOperation, TwoThatOverlapRunOneAfterTheOther) {
+  const auto run =
+      play(invoke("5s", "add-broker", "broker-4") + invoke("5s", "reassign-topic", "all") +
+               invoke("5s", "remove-broker", "broker-4 drain"),
+           "spare_brokers = 1");
+
+  EXPECT_EQ(run.trouble(), "");
+  EXPECT_EQ(run.count("operator.acted", "done"), 3U);
+  EXPECT_GT(run.count("broker.replica-deleted", "broker 4"), 0U);
+}
+
+TEST_P(ClusterOperation, IsAnAttackOnlyOnAnAdministeredCluster) {
+  const auto done_in = [](const std::string& keys) {
+    const auto text = format(R"(length = "400s"
+faults.mix = "aimed"
+topic = [{{ name = "orders" }}]
+workload = [{{ type = "produce", topic = "orders", every = "1s" }}]
+[cluster]
+version = "{}"
+spare_brokers = 1
+properties = "default.replication.factor=3\nmin.insync.replicas=2"
+{}
+)",
+                             GetParam(), keys);
+    std::set<std::string> seen;
+    for (const std::uint64_t seed : {1U, 2U}) {
+      const Played run(text, {}, {}, seed);
+      EXPECT_EQ(run.trouble(), "");
+      for (const auto* name :
+           {"rolling-restart", "reassign-topic", "add-broker", "remove-broker"}) {
+        if (run.count("operator.acted", name) > 0) seen.insert(name);
+      }
+      if (run.count("node.exited", "producer-1") > 0) seen.insert("stop-producer");
+    }
+    return seen.size();
+  };
+
+  EXPECT_EQ(done_in("administered = true"), 5U);
+  EXPECT_EQ(done_in(""), 0U);
+}
+
+TEST_P(ClusterOperation, AnUpgradeNeedsRealServersAndKnownNames) {
+  const auto real = std::string("runtime = \"real\"\n");
+
+  EXPECT_PRED2(has, play("", "upgrade_to = \"4.3.1\"").refusal, "runtime = \"real\"");
+  EXPECT_PRED2(has, play("", real + "upgrade_to = \"3.6.0\"").refusal, "expected a Kafka release");
+  EXPECT_PRED2(has, play("", real + "releases.broker-9 = \"4.3.1\"").refusal, "broker-9");
 }
 
 TEST_P(ClusterOperation, RefusesAWrongArgument) {

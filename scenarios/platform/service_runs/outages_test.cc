@@ -23,6 +23,7 @@ std::string two_replicas(int min_isr, std::string_view restart_at) {
 length = "150s"
 [cluster]
 brokers = 2
+separate_controllers = true
 properties = "offsets.topic.replication.factor=2"
 [[topic]]
 name = "orders"
@@ -107,7 +108,7 @@ TEST(Outages, LeaveNoVerdictIfAStallHasNeitherCauseNorEnd) {
   const Played run(R"toml(
 length  = "30s"
 network = { latency_low = "1ms", latency_high = "2ms" }
-cluster = { brokers = 3 }
+cluster = { version = "3.7" }
 connect = { properties = "exactly.once.source.support=enabled" }
 database = [{ name = "shop", sql = "create table a(id int auto_increment primary key)" }]
 [[connector]]

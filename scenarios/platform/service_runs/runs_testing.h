@@ -24,6 +24,12 @@ inline const std::string one_broker =
     "[cluster]\nbrokers = 1\nproperties = '''\noffsets.topic.replication.factor=1\n"
     "offsets.topic.num.partitions=1\ngroup.initial.rebalance.delay.ms=100\n'''\n";
 
+/// Puts the scenario on Kafka 3.7 with ZooKeeper, and so on Debezium 2.7.
+inline std::string on_kafka_3_7(std::string text) {
+  constexpr std::string_view header = "[cluster]\n";
+  return text.insert(text.find(header) + header.size(), "version = \"3.7\"\n");
+}
+
 class Played {
  public:
   explicit Played(const std::string& text_or_name, Overrides overrides = {}, OwnCode code = {},
@@ -36,6 +42,8 @@ class Played {
     if (text_or_name.find('\n') == std::string::npos) {
       scenario =
           load_scenario(format("{}/{}.toml", library, text_or_name), catalog_, overrides, problems);
+    } else if (overrides.is_checked) {
+      scenario = load_scenario_text(text_or_name, "test.toml", catalog_, overrides, problems);
     } else if (auto document = parse_document(text_or_name, problems)) {
       scenario = read_scenario(std::move(*document), "./test.toml", catalog_, overrides, problems);
     }

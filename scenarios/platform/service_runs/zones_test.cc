@@ -62,10 +62,11 @@ TEST(Zones, AMajorityOfVotersInOneStopsWrites) {
 }
 
 TEST(Zones, RefuseAnUnknownNodeAndOneInTwoZones) {
-  EXPECT_PRED2(
-      has,
-      Played(with_zones("zones = 3", R"(zone = [{ name = "a", nodes = ["broker-9"] }])")).refusal,
-      "no node \"broker-9\"");
+  EXPECT_PRED2(has,
+               Played(with_zones("zones = 3", R"(zone = [{ name = "a", nodes = ["broker-9"] }])"),
+                      {.is_checked = true})
+                   .refusal,
+               "no node \"broker-9\"");
   EXPECT_PRED2(has,
                Played(with_zones("zones = 3", R"(zone = [{ name = "a", nodes = ["broker-2"] },
                                                          { name = "b", nodes = ["broker-2"] }])"))

@@ -27,11 +27,12 @@ struct Texts {
   std::string consumer;
 };
 
-std::string scenario_with(const Texts& texts) {
+std::string scenario_with(std::string_view version, const Texts& texts) {
   return format(R"toml(length = "8s"
 settle = "60s"
 max-events = 300000
 [cluster]
+version = "{}"
 properties = '''
 {}
 '''
@@ -60,7 +61,7 @@ properties = '''
 [[expect]]
 checker = "order-per-key"
 )toml",
-                texts.broker, texts.topic, texts.producer, texts.consumer);
+                version, texts.broker, texts.topic, texts.producer, texts.consumer);
 }
 
 /// The lowest value that the row allows, and one far beyond its default; all of a choice.
@@ -96,6 +97,7 @@ struct Place {
   const char* name;
   SettingTable (*table)();
   std::string Texts::*text;
+  std::string_view version = "4.3";
 };
 
 class SettingExtremes : public ::testing::TestWithParam<Place> {};
@@ -108,11 +110,16 @@ TEST_P(SettingExtremes, BreakNoPromise) {
     if (row.use != SettingUse::obeyed) continue;
     for (const auto& value : extremes_of(row)) {
       const auto setting = format("{}={}", row.name, value);
+      // No controller answers a KRaft broker within 1 ms, so nothing could converge.
+      if (GetParam().version == "4.3" && setting.starts_with("controller.") &&
+          (setting.ends_with(".request.timeout.ms=1") || setting.ends_with(".socket.timeout.ms=1")))
+        continue;
       Texts texts;
       texts.*GetParam().text = setting;
       Problems problems("extremes.toml");
       // An extreme value may well stop a client for good.
-      auto document = parse_document("allow-dead-links = true\n" + scenario_with(texts), problems);
+      auto document = parse_document(
+          "allow-dead-links = true\n" + scenario_with(GetParam().version, texts), problems);
       ASSERT_TRUE(document.has_value()) << problems.to_text();
       const auto scenario =
           read_scenario(std::move(*document), "./extremes.toml", catalog, {}, problems);
@@ -133,7 +140,8 @@ INSTANTIATE_TEST_SUITE_P(
     ::testing::Values(Place{"Producers", kafka::producer_settings, &Texts::producer},
                       Place{"Consumers", kafka::consumer_settings, &Texts::consumer},
                       Place{"Topics", kafka::topic_settings, &Texts::topic},
-                      Place{"Brokers", kafka::broker_settings, &Texts::broker}),
+                      Place{"Brokers", kafka::broker_settings, &Texts::broker},
+                      Place{"BrokersWithZooKeeper", kafka::broker_settings, &Texts::broker, "3.7"}),
     [](const auto& tested) { return std::string(tested.param.name); });
 
 }  // namespace

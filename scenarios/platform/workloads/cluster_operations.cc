@@ -1,10 +1,8 @@
 #include "scenarios/platform/workloads/cluster_operations.h"
 
 #include <algorithm>
-#include <functional>
-#include <map>
+#include <utility>
 
-#include "models/protocol/metadata.h"
 #include "scenarios/common/nodes.h"
 #include "scenarios/kafka/plan/admin_orders.h"
 #include "sim/base/contains.h"
@@ -30,144 +28,13 @@ std::optional<std::size_t> producer_index(const std::string& node, const KafkaPl
   return std::nullopt;
 }
 
-/// Runs one operation in a task of the operator. Its functions block.
-class RunningOperation {
- public:
-  RunningOperation(sim::Node& node, const KafkaPlan& plan, ClusterWorld& cluster)
-      : node_(node),
-        plan_(plan),
-        cluster_(cluster),
-        admin_(kafka::Admin::create(node, plan.operations.admin).value()) {}
-
-  Status run(std::string_view action, const AdminOrder& order) {
-    if (action == "rolling-restart") return restart_brokers();
-    if (action == "reassign-topic") return reassign(order.subject, kafka::no_broker);
-    const auto broker = *broker_of_node(order.subject);
-    return action == "add-broker" ? add(broker) : remove(broker, order.words.contains("drain"));
-  }
-
- private:
-  using Brokers = std::vector<kafka::BrokerId>;
-
-  Status restart_brokers() {
-    for (const auto broker : members()) {
-      auto done = await("all replicas to be in sync", [this] { return is_in_sync(); });
-      if (done) done = stop(broker);
-      if (done) done = await_serving(broker);
-      if (!done) return done;
-    }
-    return await("all replicas to be in sync", [this] { return is_in_sync(); });
-  }
-
-  Status add(kafka::BrokerId broker) {
-    if (contains(members(), broker))
-      return Error{ErrorCode::invalid_argument, "that broker is in the cluster already"};
-    cluster_.set_absent(broker, false);
-    return await_serving(broker);
-  }
-
-  Status remove(kafka::BrokerId broker, bool drains) {
-    if (!contains(members(), broker))
-      return Error{ErrorCode::invalid_argument, "that broker is not in the cluster"};
-    if (const auto drained = drains ? reassign("all", broker) : Status(); !drained) return drained;
-    cluster_.set_absent(broker, true);
-    return stop(broker);
-  }
-
-  /// Spreads the partitions evenly. If a broker leaves, only those that it has are moved.
-  Status reassign(const std::string& topic, kafka::BrokerId leaving) {
-    const auto brokers = in_rack_order(leaving);
-    const auto topics =
-        admin_.metadata_of(topic == "all" ? std::nullopt : std::optional(std::vector{topic}));
-    if (!topics) return Error{ErrorCode::unreachable, to_string(topics.error())};
-    std::size_t first = 0;
-    for (const auto& each : *topics) {
-      if (each.partitions.empty())
-        return Error{ErrorCode::not_found, format("topic {} does not exist", each.name)};
-      for (const auto& partition : each.partitions) {
-        if (leaving != kafka::no_broker && !contains(partition.replica_nodes, leaving)) continue;
-        const kafka::TopicPartition name{each.name, partition.partition_index};
-        if (partition.replica_nodes.size() > brokers.size())
-          return Error{ErrorCode::invalid_argument,
-                       format("{} has {} replicas, and only {} brokers are left", name,
-                              partition.replica_nodes.size(), brokers.size())};
-        Brokers replicas;
-        for (auto at = first++; replicas.size() < partition.replica_nodes.size(); ++at)
-          replicas.push_back(brokers[at % brokers.size()]);
-        if (const auto begun = admin_.reassign(name, replicas); !begun)
-          return Error{ErrorCode::unreachable, to_string(begun.error())};
-      }
-    }
-    return await("the reassignment to end", [this] {
-      const auto moving = admin_.list_reassignments();
-      return moving && moving->empty();
-    });
-  }
-
-  Brokers members() const {
-    Brokers all;
-    for (int number = 1; number <= plan_.cluster.brokers; ++number) {
-      if (!cluster_.gone().contains(kafka::BrokerId(number))) all.emplace_back(number);
-    }
-    return all;
-  }
-
-  /// Returns the first broker of each rack, then the second ones, and so on.
-  Brokers in_rack_order(kafka::BrokerId without) const {
-    std::map<std::string, int> taken;
-    std::map<std::pair<int, std::string>, kafka::BrokerId> sorted;
-    for (const auto broker : members()) {
-      const auto rack = plan_.properties_of_broker(broker.value()).values()["broker.rack"];
-      if (broker != without) sorted[{taken[rack]++, rack}] = broker;
-    }
-    Brokers ordered;
-    for (const auto& [place, broker] : sorted) ordered.push_back(broker);
-    return ordered;
-  }
-
-  bool is_in_sync() {
-    const auto is_whole = [this](const auto& partition) {
-      return std::ranges::all_of(partition.replica_nodes, [&](kafka::BrokerId broker) {
-        return contains(partition.isr_nodes, broker) || cluster_.gone().contains(broker);
-      });
-    };
-    const auto topics = admin_.metadata_of(std::nullopt);
-    return topics && std::ranges::all_of(*topics, [&](const auto& topic) {
-             return std::ranges::all_of(topic.partitions, is_whole);
-           });
-  }
-
-  /// A broker that is down or frozen cannot be asked to stop, and is left as it is.
-  Status stop(kafka::BrokerId broker) {
-    auto& simulation = node_.simulation();
-    const auto node = broker_node(broker);
-    if (!simulation.injector().actions().find(stop_broker_action)->second(node)) return {};
-    return await(format("{} to stop", node), [&] {
-      return simulation.state_of(simulation.node(node).id()) == sim::Simulation::NodeState::down;
-    });
-  }
-
-  Status await_serving(kafka::BrokerId broker) {
-    return await(format("{} to start", broker_node(broker)), [&] {
-      if (!cluster_.view().serving().contains(broker)) return false;
-      const auto brokers = admin_.brokers();
-      return brokers && contains(*brokers, broker);
-    });
-  }
-
-  Status await(std::string_view what, const std::function<bool()>& is_done) {
-    while (node_.simulation().injector().is_armed()) {
-      if (is_done()) return {};
-      node_.sleep_for(500ms);
-    }
-    return Error{ErrorCode::timed_out, format("the workload ended while it waited for {}", what)};
-  }
-
-  sim::Node& node_;
-  const KafkaPlan& plan_;
-  ClusterWorld& cluster_;
-  kafka::Admin admin_;
-};
+Status operate(ClusterOperator own, std::string_view action, const AdminOrder& order) {
+  if (action == "rolling-restart") return own.restart_brokers();
+  if (action == "reassign-topic") return own.reassign(order.subject);
+  const auto broker = *broker_of_node(order.subject);
+  return action == "add-broker" ? own.add(broker)
+                                : own.remove(broker, order.words.contains("drain"));
+}
 
 }  // namespace
 
@@ -177,7 +44,8 @@ std::vector<Choice> cluster_operation_choices() {
        "argument: none; restarts each broker gracefully, and waits for complete ISRs in between"},
       {"reassign-topic",
        "argument: a topic, or `all`; spreads its partitions evenly over the brokers and racks"},
-      {"add-broker", "argument: a broker that is spare or was removed; starts it"},
+      {"add-broker",
+       "argument: a broker that is spare or was removed; starts it as a member of the cluster"},
       {"remove-broker",
        "argument: \"broker-3\" or \"broker-3 drain\"; shuts the broker down for good, and with "
        "`drain` reassigns its partitions first"},
@@ -213,8 +81,8 @@ std::string cluster_operation_problem(std::string_view action, std::string_view 
 }
 
 ClusterOperations::ClusterOperations(sim::Simulation& simulation, const KafkaPlan& plan,
-                                     ClusterWorld& cluster)
-    : simulation_(simulation), plan_(plan), cluster_(cluster) {
+                                     OperatedBrokers brokers, const Loads& producers)
+    : simulation_(simulation), plan_(plan), brokers_(std::move(brokers)), producers_(producers) {
   for (const auto& each : cluster_operation_choices()) {
     simulation.injector().add_action(
         each.name,
@@ -231,15 +99,18 @@ Status ClusterOperations::begin(const std::string& action, std::string_view argu
   if (node == nullptr || simulation_.state_of(node->id()) != sim::Simulation::NodeState::up)
     return Error{ErrorCode::unreachable, "its node does not run"};
   if (action == stop_producer_action) {
-    const auto& exit = cluster_.producers()[*producer_index(order.subject, plan_)]->exit;
+    const auto& exit = producers_[*producer_index(order.subject, plan_)]->exit;
     if (!exit) return Error{ErrorCode::unreachable, "it has not started yet"};
     exit(*flush_of(order));
     return {};
   }
-  ++running_;
-  node->spawn(action, [this, node, action, order, written = std::string(argument)] {
-    const auto done = RunningOperation(*node, plan_, cluster_).run(action, order);
-    --running_;
+  node->spawn(action, [this, node, action, order, written = std::string(argument),
+                       turn = begun_++] {
+    while (finished_ < turn) node->sleep_for(100ms);
+    const auto goes_on = [this] { return simulation_.injector().is_armed(); };
+    const auto done = goes_on() ? operate({*node, plan_, brokers_, goes_on}, action, order)
+                                : Error{ErrorCode::timed_out, "the workload ended before its turn"};
+    ++finished_;
     if (!done && plan_.scripted_actions.contains(action))
       failure_ = Phrase("{} failed: {}", action, done.error().message);
     node->record(OperatorActed{action, written, done ? "done" : done.error().message});

@@ -6,8 +6,9 @@
 #include <vector>
 
 #include "harness/scenario/choice.h"
+#include "scenarios/common/client_nodes.h"
 #include "scenarios/common/plan/kafka_plan.h"
-#include "scenarios/kafka/world/cluster_world.h"
+#include "scenarios/platform/workloads/cluster_operator.h"
 
 namespace logquake::scenario {
 
@@ -17,15 +18,16 @@ std::vector<Choice> cluster_operation_choices();
 std::string cluster_operation_problem(std::string_view action, std::string_view argument,
                                       const KafkaPlan& plan);
 
-/// Registers the operations with the injector. They run on the operator's node, and give up when
-/// the faults heal.
+/// Registers the operations with the injector. They run on the operator's node, one at a time, and
+/// give up when the faults heal.
 class ClusterOperations {
  public:
-  ClusterOperations(sim::Simulation& simulation, const KafkaPlan& plan, ClusterWorld& cluster);
+  ClusterOperations(sim::Simulation& simulation, const KafkaPlan& plan, OperatedBrokers brokers,
+                    const Loads& producers);
   ClusterOperations(const ClusterOperations&) = delete;
   ClusterOperations& operator=(const ClusterOperations&) = delete;
 
-  bool is_running() const { return running_ > 0; }
+  bool is_running() const { return finished_ < begun_; }
   /// Says which scripted operation has failed last, and why. It is empty if none has.
   const Phrase& failure() const { return failure_; }
 
@@ -34,8 +36,10 @@ class ClusterOperations {
 
   sim::Simulation& simulation_;
   const KafkaPlan& plan_;
-  ClusterWorld& cluster_;
-  int running_ = 0;
+  OperatedBrokers brokers_;
+  const Loads& producers_;
+  int begun_ = 0;
+  int finished_ = 0;
   Phrase failure_;
 };
 

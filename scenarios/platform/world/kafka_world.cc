@@ -84,7 +84,12 @@ KafkaWorld::KafkaWorld(sim::Simulation& simulation, const KafkaPlan& plan,
   };
   operator_->silent_connectors = [this] { return connect_.silent_connectors(); };
   add_kafka_actions(simulation, plan);
-  operations_ = std::make_shared<ClusterOperations>(simulation, plan, cluster_);
+  const OperatedBrokers brokers{
+      [this](auto broker) { return !cluster_.gone().contains(broker); },
+      [this](auto broker, Instant) { return cluster_.view().serving().contains(broker); },
+      std::bind_front(&ClusterWorld::set_absent, &cluster_)};
+  operations_ =
+      std::make_shared<ClusterOperations>(simulation, plan, brokers, cluster_.producers());
   request_faults_ = kafka::RequestFaults::install(simulation, Cluster(plan.cluster).broker_nodes());
   auto settings = plan.cluster;
   stores_.prepare(settings, *operator_);
