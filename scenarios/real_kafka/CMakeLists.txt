@@ -19,6 +19,7 @@ logquake_library(real_servers
     plan/installed_code.cc
     plan/launches.cc
     plan/real_plan.cc
+    plan/release_changes.cc
     system.cc
     translation.cc
     views/cluster_state.cc
@@ -27,12 +28,14 @@ logquake_library(real_servers
     views/broker_faults.cc
     world/broker_port.cc
     world/broker_messages.cc
+    world/feature_updates.cc
     world/observer.cc
     world/placed_servers.cc
     world/real_servers.cc
     world/real_world.cc
     world/recovery_watch.cc
     world/rest_port.cc
+    world/upgrades.cc
   PUBLIC logquake::kafka_scenarios
   PRIVATE logquake::programs logquake::queue_system logquake::real_database logquake::user_programs)
 logquake_embed(logquake_real_servers pinned-jars.txt pinned_jars_text)

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <set>
 
+#include "harness/scenario/default_platform.h"
 #include "harness/scenario/real_servers.h"
 #include "scenarios/kafka/excuses.h"
 #include "scenarios/platform/world/server_runtime.h"
@@ -17,6 +18,7 @@
 #include "scenarios/real_kafka/install.h"
 #include "scenarios/real_kafka/ledger/outside_ledger.h"
 #include "scenarios/real_kafka/plan/installed_code.h"
+#include "scenarios/real_kafka/plan/release_changes.h"
 #include "scenarios/real_kafka/system.h"
 #include "scenarios/real_kafka/translation.h"
 #include "scenarios/real_kafka/world/broker_messages.h"
@@ -48,7 +50,10 @@ class RealServersPart : public Part, public ServerRuntime {
     return {real::read_back_checker(), real::recovery_checker()};
   }
   void add_targets(FaultTargets& targets) const override {
-    if (real_.has_real_brokers) targets.actions.emplace_back(real::unregister_broker_action);
+    if (!real_.has_real_brokers) return;
+    for (const auto action :
+         {real::unregister_broker_action, real::change_release_action, real::raise_features_action})
+      targets.actions.emplace_back(action);
   }
   // A consumer's session timeout, and the silence after which a missing row counts as lost.
   Duration further_settle() const override {
@@ -56,6 +61,7 @@ class RealServersPart : public Part, public ServerRuntime {
   }
 
   void rehearse(const Value& document, Problems& problems) const override {
+    if (real_.has_real_brokers) real::check_release_changes(document, setup_.plan, problems);
     for (const auto& folder : real_.has_real_workers ? real_.plugins : std::vector<std::string>()) {
       if (std::error_code ignored; !std::filesystem::is_directory(folder, ignored))
         problems.add(document.find("connect")->find("plugins")->place,
@@ -110,14 +116,14 @@ class RealKafka : public RealCode {
   }
   std::string problem(const Value& document) const override {
     const auto installed = real::InstalledCode::find(real::Releases::of(document));
-    const auto* cluster = document.find("cluster");
-    const auto* version = cluster == nullptr ? nullptr : cluster->find("version");
-    if (installed.kafka.starts_with("3.") && version != nullptr &&
-        !version->text().starts_with("3."))
-      return format(
-          "Kafka {} lacks the features of cluster.version {}: expected version = \"3.7\" and "
-          "quorum = \"kraft\", which later releases run too",
-          installed.kafka, version->text());
+    const auto version = kafka_version_of(document);
+    if (installed.kafka.starts_with("3.") && !version.starts_with("3."))
+      return format("Kafka {} lacks the features of cluster.version {}: expected version = \"{}\"",
+                    installed.kafka, version, real::minor_release_of(installed.kafka));
+    for (const auto& release : real::further_releases(document)) {
+      if (auto missing = real::InstalledCode::find({release}).problem(); !missing.empty())
+        return missing;
+    }
     return installed.problem();
   }
   std::string client_problem(const Value& document, const Value& workload) const override {
@@ -154,21 +160,29 @@ class RealKafka : public RealCode {
 }  // namespace
 
 System real_servers_system() {
-  return {.read = [](TableReader& root,
-                     SharedSetup& setup) { return std::make_unique<RealServersPart>(root, setup); },
-          .checkers =
-              {{std::string(real::read_back_name),
-                "K-INV-1: on real servers, acknowledged records are in the final logs and reach "
-                "their groups, once and in "
-                "order, unless a setting or fault explains it; it also judges `leads-to` there"},
-               {std::string(real::recovery_name),
-                "K-INV-80, K-INV-91: after healing, real servers start, serve and replicate again, "
-                "and no transaction that has ended stays open"}},
-          .actions = {{std::string(real::unregister_broker_action),
-                       "argument: a real broker that is down, or `crashed`; the controller drops "
-                       "it at once, without waiting for its session to expire"}},
-          .title_of = real::title_of_broker_message,
-          .import_configuration = real::resolve_plugin_paths};
+  return {
+      .read = [](TableReader& root,
+                 SharedSetup& setup) { return std::make_unique<RealServersPart>(root, setup); },
+      .checkers =
+          {{std::string(real::read_back_name),
+            "K-INV-1: on real servers, acknowledged records are in the final logs and reach "
+            "their groups, once and in "
+            "order, unless a setting or fault explains it; it also judges `leads-to` there"},
+           {std::string(real::recovery_name),
+            "K-INV-80, K-INV-91: after healing, real servers start, serve and replicate again, "
+            "and no transaction that has ended stays open"}},
+      .actions =
+          {{std::string(real::unregister_broker_action),
+            "argument: a real broker that is down, or `crashed`; the controller drops "
+            "it at once, without waiting for its session to expire"},
+           {std::string(real::change_release_action),
+            "argument: \"broker-2 4.3.1\"; restarts a real broker or controller with that release. "
+            "`all` restarts one after another, and waits for complete ISRs in between"},
+           {std::string(real::raise_features_action),
+            "argument: a release, \"4.3\"; raises the feature levels of real controllers to those "
+            "of a new cluster"}},
+      .title_of = real::title_of_broker_message,
+      .import_configuration = real::resolve_plugin_paths};
 }
 
 const RealCode& real_kafka() {

@@ -120,10 +120,12 @@ ProgramPlan kafka_program(const RealPlan& real, const KafkaPlan& plan, kafka::Br
              java_command(real, "384m"),
              real.replays_old_journal ? levels
                                       : format("$(test -e {} || echo $FEATURES)", kafka_3_file)));
-  if (!real.replays_old_journal) program.environment["FEATURES"] = levels;
-  const auto warm_start = std::filesystem::path(program.directory) / warm_start_file;
-  if (std::error_code ignored; real.log_level != "debug" && exists(warm_start, ignored))
-    program.mounts[warm_start_mount] = warm_start;
+  const auto own = real.own_releases.find(machine);
+  // All servers of a mixed cluster must support the levels that its first leader has formatted.
+  if (!real.replays_old_journal)
+    program.environment["FEATURES"] =
+        real.own_releases.empty() ? levels : "--release-version " + cluster.release.name;
+  use_release(program, real, own == real.own_releases.end() ? real.releases.kafka : own->second);
   return program;
 }
 
@@ -148,6 +150,15 @@ std::map<kafka::BrokerId, std::string> voters_of(const ClusterSettings& cluster)
   for (int number = 1; !cluster.has_separate_controllers && number <= cluster.controllers; ++number)
     voters[kafka::BrokerId(number)] = broker_node(kafka::BrokerId(number));
   return voters;
+}
+
+void use_release(ProgramPlan& server, const RealPlan& real, const std::string& release) {
+  const auto folder = InstalledCode::find({release}).folder;
+  server.directory = folder.string();
+  server.mounts.erase(warm_start_mount);
+  if (std::error_code ignored;
+      real.log_level != "debug" && exists(folder / warm_start_file, ignored))
+    server.mounts[warm_start_mount] = folder / warm_start_file;
 }
 
 std::vector<ProgramPlan> kafka_programs(const RealPlan& real, const KafkaPlan& plan) {

@@ -22,6 +22,9 @@ inline constexpr const char* properties_variable = "SERVER_PROPERTIES";
 std::vector<ProgramPlan> kafka_programs(const RealPlan& real, const KafkaPlan& plan);
 std::vector<ProgramPlan> worker_programs(const RealPlan& real, const KafkaPlan& plan);
 
+/// Makes a broker or controller start with the jars of that release.
+void use_release(ProgramPlan& server, const RealPlan& real, const std::string& release);
+
 /// The nodes of the KRaft voters, by their ids.
 std::map<kafka::BrokerId, std::string> voters_of(const ClusterSettings& cluster);
 

@@ -6,6 +6,7 @@
 
 #include "harness/scenario/real_servers.h"
 #include "scenarios/connect/plan/workers_debezium.h"
+#include "scenarios/real_kafka/plan/release_changes.h"
 #include "scenarios/user_programs/plan/program_reader.h"
 #include "sim/base/format.h"
 
@@ -83,6 +84,7 @@ RealPlan read_real_plan(TableReader& root, const KafkaPlan& plan) {
     real.has_real_brokers = runtime == "real";
     real.is_observed = runtime == "observed";
     check_release(*table, "release");
+    read_release_keys(*table, plan, real);
     real.log_level = table->choice("log_level", {"error", "warn", "info", "debug"}, "error");
     for (auto& each : table->tables("placement"))
       real.placement.push_back(read_placed_topic(each, plan.cluster.brokers));

@@ -1,6 +1,7 @@
 // What a scenario says about running Kafka's real code.
 #pragma once
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -25,6 +26,8 @@ struct RealPlan {
   std::vector<std::string> plugins;  // absolute
   std::string log_level = "error";   // of the lines in the timeline
   Releases releases;
+  std::map<std::string, std::string> own_releases;  // by node
+  std::string upgrade_to;
   bool replays_old_journal = false;  // of version 2, which needs the command lines of then
 };
 

@@ -33,6 +33,8 @@ void BrokerFaults::on_fact(const sim::TraceEvent& event) {
   } else if (event.as<ProgramStarted>() != nullptr) {
     auto& losses = power_losses_[std::string(event.node_name)];
     losses.before_start = std::exchange(losses.since_start, {});
+  } else if (event.as<ProgramStopping>() != nullptr && broker_of_node(event.node_name)) {
+    has_had_faults = true;  // a step of an upgrade
   } else if (event.as<ProgramLostFiles>() != nullptr) {
     const std::string node(event.node_name);
     for (const auto at : power_losses_[node].before_start) add(node, true, at);

@@ -107,6 +107,13 @@ Status RealServers::stop(std::string_view name) {
   return {};
 }
 
+void RealServers::change_program(std::string_view machine,
+                                 const std::function<void(ProgramPlan&)>& change) {
+  for (auto& program : programs_) {
+    if (program.machines.front() == machine) change(program);
+  }
+}
+
 Status RealServers::reconfigure(std::string_view argument) {
   const auto name = argument.substr(0, argument.find(' '));
   std::string lines(argument.substr(name.size()));

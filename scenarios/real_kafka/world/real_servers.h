@@ -28,6 +28,8 @@ class RealServers : public std::enable_shared_from_this<RealServers> {
   Status stop(std::string_view machine);
   /// "broker-1 name=value ...": adds the settings, and restarts it. Errors: not_found.
   Status reconfigure(std::string_view argument);
+  /// Changes what the machine runs from its next start on.
+  void change_program(std::string_view machine, const std::function<void(ProgramPlan&)>& change);
 
   ProgramContext& context() { return context_; }
   /// Why the run cannot be judged; empty if it can.

@@ -17,6 +17,7 @@
 #include "scenarios/platform/ledger/client_outages.h"
 #include "scenarios/platform/ledger/client_states.h"
 #include "scenarios/platform/ledger/stalls.h"
+#include "scenarios/platform/workloads/cluster_operations.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
 #include "scenarios/platform/workloads/operator.h"
 #include "scenarios/platform/world/warm_up.h"
@@ -24,6 +25,7 @@
 #include "scenarios/real_kafka/plan/launches.h"
 #include "scenarios/real_kafka/world/placed_servers.h"
 #include "scenarios/real_kafka/world/recovery_watch.h"
+#include "scenarios/real_kafka/world/upgrades.h"
 #include "sim/base/contains.h"
 #include "sim/base/phrase.h"
 #include "sim/base/text.h"
@@ -85,6 +87,15 @@ class RealWorld : public ServersWorld {
     simulation.add_node(std::string(observer_node),
                         observer(real_, plan_, connectors_, pipeline_.internal_topics, seen_));
     add_operator();
+    const OperatedBrokers brokers{[](auto) { return true; },
+                                  [this](auto broker, Instant since) {
+                                    const auto seen = seen_->cluster.last_serving.find(broker);
+                                    return seen != seen_->cluster.last_serving.end() &&
+                                           seen->second > since;
+                                  }};
+    operations_.emplace(simulation, plan_, brokers, producers_.progress());
+    if (real_.has_real_brokers)
+      upgrades_.emplace(simulation, real_, plan_, servers_.front(), brokers);
   }
 
   bool is_ready() const override { return !failure().empty() || is_complete(); }
@@ -100,6 +111,7 @@ class RealWorld : public ServersWorld {
     ledger_->start_load();
     stores_.start_load();
     for (auto* clients : {&producers_, &consumers_, &terminals_}) clients->start(simulation_);
+    if (upgrades_) upgrades_->start_load();
   }
 
   bool load_done() const override {
@@ -107,7 +119,7 @@ class RealWorld : public ServersWorld {
     if (healed_at_) recovery_.look(crash_loop());
     return !failure().empty() || recovery_.breakage() ||
            (stores_.load_done() && are_finished(producers_.progress()) &&
-            are_finished(terminals_.progress()));
+            are_finished(terminals_.progress()) && !operations_->is_running() && upgrade().empty());
   }
 
   void stop_load() override {
@@ -137,7 +149,9 @@ class RealWorld : public ServersWorld {
                operator_->trouble + waiting_connector({})}};
     if (recovery_.breakage()) return {*recovery_.breakage()};
     auto all = stores_.pending();
-    if (!load_done())
+    if (!upgrade().empty())
+      all.push_back({upgrade(), {}});
+    else if (!load_done())
       all.push_back({Phrase("a workload is still waiting for its last responses"), "K-INV-81"});
     std::ranges::move(recovery_.pending_brokers(), std::back_inserter(all));
     if (all.empty()) add_pending_reads(all);
@@ -163,6 +177,7 @@ class RealWorld : public ServersWorld {
 
   std::vector<Phrase> idle() const override {
     auto lines = stores_.idle();
+    if (!operations_->failure().empty()) lines.push_back(operations_->failure());
     for (const auto& load : producers_.progress()) {
       if (load->done_so_far == 0)
         lines.push_back(Phrase("a workload has written nothing: {}", load->trouble));
@@ -200,6 +215,14 @@ class RealWorld : public ServersWorld {
          .not_checked = Phrase("{} need a model: {}",
                                report::counted(std::ssize(skipped_checkers_), "checker"),
                                joined({skipped_checkers_.begin(), skipped_checkers_.end()}))});
+    if (upgrades_ && upgrades_->late_steps() > 0)
+      all.push_back({.kind = report::PipelineStage::outside,
+                     .from = Phrase("the old release"),
+                     .to = Phrase("the new one"),
+                     .unit = "record",
+                     .not_checked = Phrase(
+                         "{} of the upgrade came after the workload and the faults; raise `length`",
+                         report::counted(upgrades_->late_steps(), "step"))});
     return all;
   }
 
@@ -276,12 +299,15 @@ class RealWorld : public ServersWorld {
     return all;
   }
 
+  Phrase upgrade() const { return upgrades_ ? upgrades_->waiting() : Phrase(); }
+
   /// Why no workload can run; empty if they can.
   Phrase failure() const {
     for (const auto& servers : servers_) {
       if (!servers->failure().empty()) return servers->failure();
     }
     if (client_failure_ && !client_failure_->empty()) return *client_failure_;
+    if (upgrades_ && !upgrades_->failure().empty()) return upgrades_->failure();
     if (!operator_->refused.empty()) return operator_->refused;
     if (!seen_->refusal.empty() || has_started_) return seen_->refusal;
     for (const auto& [name, state] : seen_->connectors) {
@@ -435,6 +461,8 @@ class RealWorld : public ServersWorld {
   ClientNodes terminals_{command_load(), plan_};
   std::shared_ptr<OperatorProgress> operator_ = std::make_shared<OperatorProgress>();
   std::vector<std::shared_ptr<RealServers>> servers_;
+  std::optional<ClusterOperations> operations_;
+  std::optional<Upgrades> upgrades_;
   WarmUp warm_up_{
       simulation_,
       plan_,

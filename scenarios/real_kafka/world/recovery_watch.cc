@@ -43,11 +43,30 @@ Duration patience_of(const KafkaPlan& plan) {
 
 /// Whether a correct server may need an operator after this fault.
 bool outlasts_healing(const sim::Fault& fault) {
-  constexpr auto passing_actions = std::to_array<std::string_view>(
-      {"clear-request-faults", "create-topic", "drop-table", "elect-leader", "expire-session",
-       "fail-http", "fail-requests", "failover", "grow-topic", "leads-to", "move-partition",
-       "restart-connector", "run-sql", "stop-broker", "stop-postgres", "stop-program",
-       "stop-streams", "stop-worker", "unregister-broker"});
+  constexpr auto passing_actions = std::to_array<std::string_view>({"clear-request-faults",
+                                                                    "create-topic",
+                                                                    "drop-table",
+                                                                    "elect-leader",
+                                                                    "expire-session",
+                                                                    "fail-http",
+                                                                    "fail-requests",
+                                                                    "failover",
+                                                                    "grow-topic",
+                                                                    "leads-to",
+                                                                    "move-partition",
+                                                                    "restart-connector",
+                                                                    "run-sql",
+                                                                    "stop-broker",
+                                                                    "stop-postgres",
+                                                                    "stop-program",
+                                                                    "stop-streams",
+                                                                    "stop-worker",
+                                                                    "unregister-broker",
+                                                                    "change-release",
+                                                                    "raise-features",
+                                                                    "reassign-topic",
+                                                                    "rolling-restart",
+                                                                    "stop-producer"});
   if (const auto* invoke = std::get_if<sim::Invoke>(&fault))
     return !contains(passing_actions, invoke->action);
   // An I/O error takes a log directory offline until a restart, and Kafka's timers follow the wall clock.
