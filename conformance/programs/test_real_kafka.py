@@ -73,7 +73,7 @@ def test_a_scenario_gets_only_the_release_that_it_names(cli: Cli, installed: pat
     assert "setup --kafka-version 3.9.1" in run_on_installed(cli, "--set", "cluster.release=3.9.1", code=4).stderr
     assert "dots and hyphens" in run_on_installed(cli, "--set", "cluster.release=a/../b", code=4).stderr
     (installed.rename(installed.with_name("kafka-3.9.1")) / "versions.properties").write_text("kafka=3.9.1\n")
-    assert 'version = "3.7"' in run_on_installed(cli, "--set", "cluster.release=3.9.1", code=4).stderr
+    assert 'version = "3.9"' in run_on_installed(cli, "--set", "cluster.release=3.9.1", code=4).stderr
     run_on_installed(cli, "--set", "cluster.release=3.9.1", "--set", "cluster.version=3.7", "--set", "cluster.quorum=kraft")
     assert "from 3.7 on" in cli("setup", "--kafka-version", "3.6.2", code=4).stderr
     assert "from 2.7 on" in cli("setup", "--debezium-version", "2.7", code=4).stderr

@@ -46,7 +46,7 @@ COMMANDS = [
     ("hunt", f"hunt {STORED}/weather.toml --seeds 1..1 --out unused-fault"),
     ("hunt", "report varied"),
     ("advice", f"advise {ROOT}/examples/mistakes/acks.toml --seeds 1..8 --runs 60 --out advice"),
-    ("advice", f"advise {ROOT}/examples/mistakes/internal-topics.toml --seeds 1..12 --out not-fixed"),
+    ("advice", f"advise {ROOT}/examples/mistakes/internal-topics.toml --set cluster.version=3.7 --seeds 1..12 --out not-fixed"),
     ("exam", "exam replica.skip-truncation --campaigns 1 --no-shrink --out exam"),
     ("regressions", f"regressions {STORED}/regressions"),
     ("check", "check users-table-to-replica"),

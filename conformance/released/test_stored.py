@@ -106,6 +106,7 @@ def test_a_failed_property_and_a_link_show_their_loss(stored: Path) -> None:
 
 def test_the_step_protocol_keeps_its_fields(stored: Path) -> None:
     calls = [json.loads(line) for line in (stored / "0.6.0/steps-protocol.jsonl").read_text().splitlines()]
+    calls[0]["request"]["set"] = ["cluster.version=3.7"]  # the changelog's upgrade step for a user's own file
     requests = "".join(json.dumps(each["request"]) + "\n" for each in calls)
     greeting, *replies = logquake(stored / "0.6.0", "steps", code=0, stdin=requests).stdout.splitlines()
     assert json.loads(greeting)["protocol"] == 1

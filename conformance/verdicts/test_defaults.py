@@ -80,7 +80,8 @@ def test_every_cause_can_be_allowed_without_a_notice():
 
 def test_scripted_faults_keep_their_times():
     scenario = ORDERS + '[[fault]]\nat = "5s"\nprocess_crash = { node = "broker-1" }\n'
-    assert run_by_default(scenario)["fingerprint"] == run_by_default('defaults = "0.6"\n' + scenario)["fingerprint"]
+    former = run_by_default('defaults = "0.6"\n' + scenario, "--set", "cluster.version=4.3")
+    assert run_by_default(scenario)["fingerprint"] == former["fingerprint"]
 
 
 def test_a_platform_that_never_settles_is_a_finding():

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <filesystem>
+#include <fstream>
 #include <functional>
 #include <iterator>
 
@@ -86,9 +87,13 @@ Overrides with_secrets_restored(Overrides overrides, Scenario& scenario, Problem
   return overrides;
 }
 
-/// Whether a command has written the file into its output directory. Only those of 0.6 and before
-/// lack the key `defaults`.
+/// Whether a property has saved the file, or a command has written it into its output directory.
+/// Only those of 0.6 and before lack the key `defaults`.
 bool is_stored_scenario(const std::filesystem::path& file) {
+  std::error_code ignored;
+  if (std::string line; is_regular_file(file, ignored) && std::getline(std::ifstream(file), line) &&
+                        line.starts_with("# seed "))
+    return true;
   constexpr auto results_beside =
       std::to_array<std::pair<std::string_view, std::string_view>>({{"scenario", "result.json"},
                                                                     {"scenario", "hunt.jsonl"},
@@ -99,7 +104,6 @@ bool is_stored_scenario(const std::filesystem::path& file) {
                                                                     {"real", "confirm.json"}});
   const auto stem = file.stem().string();
   return std::ranges::any_of(results_beside, [&](const auto& each) {
-    std::error_code ignored;
     return stem.substr(0, stem.find('-')) == each.first &&
            exists(file.parent_path() / each.second, ignored);
   });

@@ -12,6 +12,7 @@
 #include "harness/scenario/content_hash.h"
 #include "harness/scenario/fault_reader.h"
 #include "harness/scenario/first_start.h"
+#include "harness/scenario/stored_defaults.h"
 #include "harness/shrink/reduction.h"
 #include "harness/shrink/setting_reductions.h"
 #include "harness/testing/shrink_history.h"
@@ -68,7 +69,9 @@ Scenario scenario_or_throw(std::optional<Scenario> scenario, const Problems& pro
 }  // namespace
 
 void showValue(const DrawnCase& drawn, std::ostream& out) {
-  out << "# seed " << drawn.seed << '\n' << to_toml(drawn.document);
+  auto document = drawn.document;
+  name_defaults(document, current_defaults);
+  out << "# seed " << drawn.seed << '\n' << to_toml(document);
 }
 
 Scenario scenario_of(const Value& document, const Catalog& catalog, const std::string& asked_for) {

@@ -101,6 +101,8 @@ TEST(KafkaCheckers, AreCalledAsTheirRows) {
       std::ifstream file(LOGQUAKE_SOURCE_DIR + "/scenarios/library/pg-failover.toml");
       text.assign(std::istreambuf_iterator<char>(file), {});
     }
+    if (choice.name.starts_with("controller") || choice.name.starts_with("zookeeper"))
+      text = "[cluster]\nversion = \"3.7\"\n";
     if (choice.name == "writes-survive-zones") text = "[cluster]\nzones = 3\n";
     if (choice.name == "sources-write-once")
       text.insert(text.find("workers"), "properties = \"exactly.once.source.support=enabled\"\n");

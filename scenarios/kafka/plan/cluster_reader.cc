@@ -65,6 +65,10 @@ void read_cluster(TableReader& root, KafkaPlan& plan) {
         root.problems().file(), table->place_of("release"),
         R"(cluster.release chooses a real Kafka, but the brokers are models: set cluster.runtime = "real", or choose a model with cluster.version)",
         {ProblemCause::Kind::needs_real_runtime});
+  for (const auto* key : {"releases", "upgrade_to"}) {
+    if (table->has(key) && table->text("runtime") != "real")
+      table->fail(key, R"(expected runtime = "real" with it)");
+  }
   plan.has_ephemeral_storage = table->boolean("ephemeral_storage", false);
   plan.sends_bytes = table->boolean("as_bytes", false);
   cluster.broker_properties = settings_text(*table, "properties").text;

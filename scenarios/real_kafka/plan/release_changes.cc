@@ -46,7 +46,6 @@ void read_release_keys(TableReader& cluster, const KafkaPlan& plan, RealPlan& re
   real.own_releases = read_text_table(cluster, "releases");
   real.upgrade_to = cluster.text("upgrade_to", "");
   const auto check = [&](const char* key, std::string_view action, const std::string& argument) {
-    if (!real.has_real_brokers) return cluster.fail(key, R"(expected runtime = "real" with it)");
     if (const auto read = read_release_change(action, argument, plan); !read)
       cluster.fail(key, read.error().message);
   };
