@@ -16,7 +16,7 @@ namespace {
 // ---- against the readers ----
 
 constexpr std::string_view platform = R"([cluster]
-zookeeper = 1
+version = "3.7"
 [[database]]
 name = "d"
 my_cnf = "log_bin"
@@ -101,8 +101,6 @@ TEST(KafkaCheckers, AreCalledAsTheirRows) {
       std::ifstream file(LOGQUAKE_SOURCE_DIR + "/scenarios/library/pg-failover.toml");
       text.assign(std::istreambuf_iterator<char>(file), {});
     }
-    if (choice.name.starts_with("controller") || choice.name.starts_with("zookeeper"))
-      text = "[cluster]\nversion = \"3.7\"\n";
     if (choice.name == "writes-survive-zones") text = "[cluster]\nzones = 3\n";
     if (choice.name == "sources-write-once")
       text.insert(text.find("workers"), "properties = \"exactly.once.source.support=enabled\"\n");
