@@ -76,6 +76,13 @@ def test_waiting_for_an_injected_fault_is_no_outage() -> None:
                         + fault(11, 'restart.node = "mail-1"'), []))[-1:] == ["outage"]
 
 
+@pytest.mark.parametrize(("length", "harms"), [(" for=70s", []), (" count=100000", ["outage"])])
+def test_waiting_for_failed_requests_is_no_outage_if_they_have_an_end(length: str, harms: list[str]) -> None:
+    draw = random.Random(1)
+    failing = fault(10, f'invoke = {{ action = "fail-requests", argument = "Produce error=NOT_ENOUGH_REPLICAS{length}" }}')
+    assert harms_of(run(head(draw, 100) + orders(draw, "2s") + failing, [])) == harms
+
+
 @pytest.mark.parametrize(("delay", "harms"), [("1200ms", ["outage"]), ("10ms", [])])
 def test_slow_writes_are_reported(delay: str, harms: list[str]) -> None:
     text = ('length = "90s"\n[cluster]\nproperties = "default.replication.factor=3\\nlog.flush.interval.messages=1"\n'

@@ -2,12 +2,24 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 
 namespace logquake::scenario {
 namespace {
 
 bool takes_node_down(const sim::Fault& fault) {
   return sim::traits_of(fault).undone_by == "restart";
+}
+
+/// An action that lasts, such as `fail-requests`, has its length in a word of its argument.
+std::optional<Duration> length_of_action(const sim::Fault& fault) {
+  const auto* action = std::get_if<sim::Invoke>(&fault);
+  constexpr std::string_view key = " for=";
+  const auto at = action == nullptr ? std::string::npos : action->argument.find(key);
+  if (at == std::string::npos) return std::nullopt;
+  const auto rest = std::string_view(action->argument).substr(at + key.size());
+  const auto length = parse_duration(rest.substr(0, rest.find(' ')));
+  return length ? std::optional(*length) : std::nullopt;
 }
 
 bool blocks_work(const sim::Fault& fault) {
@@ -44,6 +56,8 @@ std::vector<report::StallPeriod> injected_outages(const sim::FaultPlan& plan,
       if (!key.starts_with("heal")) break;  // a restart or a resume is about one node
     }
 
+    if (const auto length = length_of_action(step->what))
+      all.push_back({struck.at, std::min(healed, struck.at + *length)});
     if (!takes_node_down(step->what) && !blocks_work(step->what)) continue;
     const auto length = sim::duration_of(step->what).value_or(Duration::zero());
     if (length == Duration::zero()) open.emplace(sim::traits_of(step->what).undone_by, all.size());
