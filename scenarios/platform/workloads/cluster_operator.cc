@@ -119,7 +119,8 @@ std::vector<kafka::BrokerId> ClusterOperator::in_rack_order(kafka::BrokerId with
     const auto rack = plan_.properties_of_broker(broker.value()).values()["broker.rack"];
     if (broker != without) sorted[{taken[rack]++, rack}] = broker;
   }
-  return sorted | std::views::values | std::ranges::to<std::vector>();
+  const auto brokers = std::views::values(sorted);
+  return {brokers.begin(), brokers.end()};
 }
 
 // A broker that is down or frozen cannot be asked to stop, and is left as it is.
