@@ -1,5 +1,10 @@
 # Reads, runs and judges scenarios. It cannot start a user's program.
 add_library(logquake_engine_core
+  account/harm_chain.cc
+  account/metric_store.cc
+  account/node_monitor.cc
+  account/run_account.cc
+  account/trouble_tally.cc
   document/document.cc
   document/legacy_encodings.cc
   document/patterns.cc
@@ -135,6 +140,7 @@ endif()
 
 logquake_test(engine
   SOURCES
+    account/account_test.cc
     document/document_test.cc
     document/problems_test.cc
     document/text_files_test.cc

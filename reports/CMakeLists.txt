@@ -6,6 +6,9 @@ add_library(logquake_reports
   story/clues.cc
   text/flow_table.cc
   machine/github_annotations.cc
+  account.cc
+  account_text.cc
+  machine/open_metrics.cc
   covers.cc
   deviation_text.cc
   question.cc

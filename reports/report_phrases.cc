@@ -1,9 +1,19 @@
 #include "reports/report_phrases.h"
 
+#include "reports/account.h"
 #include "sim/base/phrase.h"
 
 namespace logquake::report {
 namespace {
+
+void visit_account(auto& account, const auto& visit) {
+  for (auto& state : account.at_end) visit(state.sentence);
+  for (auto& trouble : account.troubles) visit(trouble.first.sentence);
+  for (auto& count : account.exercised) visit(count);
+  for (auto& chain : account.chains) {
+    for (auto& event : chain.events) visit(event.sentence);
+  }
+}
 
 template <class Report, class Visit>
 void visit_phrases(Report& report, const Visit& visit) {
@@ -34,10 +44,15 @@ void visit_phrases(Report& report, const Visit& visit) {
 
 void change_phrases(RunReport& report, const std::function<void(Phrase&)>& visit) {
   visit_phrases(report, visit);
+  if (!report.account) return;
+  auto account = *report.account;
+  visit_account(account, visit);
+  report.account = std::make_shared<const Account>(std::move(account));
 }
 
 void for_each_phrase(const RunReport& report, const std::function<void(const Phrase&)>& visit) {
   visit_phrases(report, visit);
+  if (report.account) visit_account(*report.account, visit);
 }
 
 }  // namespace logquake::report

@@ -20,6 +20,7 @@
 #include "reports/pipeline_view.h"
 #include "reports/seen_program.h"
 #include "reports/threads.h"
+#include "reports/timing.h"
 #include "sim/base/phrase.h"
 #include "sim/base/time.h"
 #include "sim/network/message_recorder.h"
@@ -27,6 +28,7 @@
 
 namespace logquake::report {
 
+struct Account;     // reports/account.h
 struct Deviations;  // reports/deviation.h
 
 /// How a run ended.
@@ -66,6 +68,7 @@ struct Anomaly {
   Phrase why{};         // the end of `message`, or else when the excuse applies
   /// The harm may end, or never reach the user's data, so only a flow fails the run on it. Not stored.
   bool is_indirect = false;
+  std::optional<Stall> stall{};  // not stored
 
   /// Whether the user's program is at fault, and not a setting.
   bool is_program_bug() const { return excuse.starts_with("program."); }
@@ -204,6 +207,8 @@ struct RunReport {
       false;  // the scenario asked for faults before the platform had settled
   /// The run is unknown only because a writer wrote nothing. Not stored.
   bool wrote_nothing = false;
+  /// Null if the process died, or if the run was stored by 0.6.0 or earlier.
+  std::shared_ptr<const Account> account{};
 };
 
 /// "The verdict changed: ..." for such a replay; empty for every other run.

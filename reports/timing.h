@@ -54,6 +54,12 @@ struct StallPeriod {
   }
 };
 
+/// A stall of one flow.
+struct Stall {
+  StallPeriod period{};
+  std::vector<std::string> parts{};  // its ends and links: "topic orders", "group billing"
+};
+
 /// Overlapping stalls count once.
 Duration unavailable_time(std::vector<StallPeriod> stalls);
 

@@ -11,6 +11,7 @@
 #include "sim/schedule/never.h"
 #include "sim/schedule/scheduler.h"
 #include "sim/simulation.h"
+#include "sim/trace/exit_reasons.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::sim {
@@ -267,7 +268,8 @@ void Node::forget_task(Task& task) {
   // Tasks that were only just told to end, as those of a closed producer, get their turn first.
   simulation_.on_main([this, life = life_] {
     if (!alive_ || life_ != life) return;
-    if (first_task_ == nullptr) return simulation_.process_ended(*this, "its program returned");
+    if (first_task_ == nullptr)
+      return simulation_.process_ended(*this, std::string(program_returned));
     scheduler_.stop(
         Stop::Reason::escaped,
         format("{}: the program returned while its task \"{}\" still runs; end it with node.exit()",

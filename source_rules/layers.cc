@@ -20,7 +20,7 @@ constexpr std::string_view shared_by_databases =
     "models/database models/database/values models/database/wire sim sim/base";
 constexpr std::string_view core_engine =
     "harness/document harness/endpoint harness/scenario harness/process harness/run "
-    "harness/inspect reports/* sim sim/base";
+    "harness/account harness/inspect reports/* sim sim/base";
 constexpr std::string_view engine = "harness/programs loader CORE_ENGINE";
 // All but the PostgreSQL server.
 constexpr std::string_view core_models =
@@ -216,8 +216,9 @@ constexpr auto layers = std::to_array<Layer>({
     {"harness/process", "reports/* sim sim/base"},
     {"loader", ""},
     {"harness/programs", "loader sim sim/base"},
+    {"harness/account", "harness/scenario reports/* sim sim/base"},
     {"harness/run",
-     "harness/programs/program_host.h "
+     "harness/account harness/programs/program_host.h "
      "harness/scenario harness/endpoint harness/document harness/process reports/* sim "
      "sim/base"},
     {"harness/run/allow_programs.cc", "ENGINE"},

@@ -17,15 +17,14 @@ Phrase remedy_for(const Scenario& scenario, const Symptom& symptom) {
   if (!is_traced(symptom)) return {};  // its remedies are only candidates for experiments
   for (const auto& remedy : scenario.kit->remedies(scenario.document, symptom)) {
     if (!remedy.changes.empty())
-      return Phrase("Try {}; `logquake advise` verifies changes.{}", changes_text(remedy.changes),
+      return Phrase("Try {}.{}", changes_text(remedy.changes),
                     remedy.needs_code_change ? " " + remedy.note : "");
   }
   return {};
 }
 
 Phrase action_for(const Scenario& scenario, const report::MainHarm& harm) {
-  if (harm.kind == report::HarmKind::violation)
-    return Phrase("`logquake shrink` with this run's folder finds the few faults that it needs.");
+  if (harm.kind == report::HarmKind::violation) return {};
   // A dead link's failed task, its stall and its backlog each have their own entry.
   std::vector<Symptom> symptoms;
   for (const auto& each : harm.findings) {
@@ -34,10 +33,10 @@ Phrase action_for(const Scenario& scenario, const report::MainHarm& harm) {
   for (const auto& symptom : symptoms) {
     if (auto remedy = remedy_for(scenario, symptom); !remedy.empty()) return remedy;
   }
-  const auto search = Phrase("`logquake advise` searches for a setting that ends it.");
+  const auto none = Phrase("logquake knows no setting that cures this.");
   const auto note = code_change_for(scenario, symptoms);
   // How to get a dead link going again does not say why it stopped.
-  return note.empty() ? search : harm.dead_link != nullptr ? search + " " + note : note;
+  return note.empty() ? none : harm.dead_link != nullptr ? none + " " + note : note;
 }
 
 }  // namespace

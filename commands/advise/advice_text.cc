@@ -184,16 +184,25 @@ std::string headline_of(const Advice& advice) {
   const auto* other_faults = std::ranges::any_of(advice.matrix, is_harmed)
                                  ? " The pipeline does not pass every single fault below."
                                  : "";
-  if (advice.fixes.empty() && advice.remaining.empty())
-    return format("{}No harm found in {}.{}", start, counted(advice.seeds, "run"), other_faults);
+  // Any other outage is among the remaining harms.
+  const auto outages = std::ranges::find(advice.harms, report::HarmKind::outage, &Frequency::kind);
+  const auto waiting =
+      outages == advice.harms.end() ? 0 : outages->after + outages->fresh.value_or(0);
+  if (advice.fixes.empty() && advice.remaining.empty()) {
+    if (waiting == 0)
+      return format("{}No harm found in {}.{}", start, counted(advice.seeds, "run"), other_faults);
+    return format("{}{} of {} had an outage, but only while the injected faults lasted.{}", start,
+                  waiting, counted(advice.seeds, "run"), other_faults);
+  }
   const auto fixes = counted(std::ssize(advice.fixes), "verified change");
   std::vector<std::string> left;
   for (const auto& each : advice.remaining) {
     if (!contains(left, title_of(each.symptom.kind))) left.push_back(title_of(each.symptom.kind));
   }
   if (left.empty())
-    return format("{}{}. No harm remains in {} runs.{}", start, fixes,
-                  advice.seeds + advice.fresh_seeds, other_faults);
+    return format(
+        "{}{}. No harm remains in {} runs{}.{}", start, fixes, advice.seeds + advice.fresh_seeds,
+        waiting > 0 ? ", except outages while the injected faults last" : "", other_faults);
   const auto rest = std::ranges::any_of(advice.remaining, needs_code_change)
                         ? format("Your program needs a change. No setting fixes: {}.", joined(left))
                         : format("No fix found for: {}.", joined(left));

@@ -295,6 +295,22 @@ class Adviser {
     return runs;
   }
 
+  /// The search ignores an outage that only waits for a fault to end, but `run` reports it.
+  void count_waiting(const Sample& after) {
+    static constexpr auto outage = report::HarmKind::outage;
+    const auto count = [](const Sample& sample) -> std::int64_t {
+      return std::ranges::count_if(sample, [](const Observation* seen) {
+        return std::ranges::count(seen->symptoms, outage, &Symptom::kind) > 0;
+      });
+    };
+    Frequency runs{outage, count(original_), count(after)};
+    if (!fresh_.empty()) runs.fresh = count(fresh_);
+    if (runs.before + runs.after + runs.fresh.value_or(0) == 0) return;
+    std::erase_if(advice_.harms, [](const Frequency& each) { return each.kind == outage; });
+    advice_.harms.insert(std::ranges::upper_bound(advice_.harms, outage, {}, &Frequency::kind),
+                         runs);
+  }
+
   void sum_up() {
     const auto runs = final_runs();
     advice_.fresh_seeds = std::ssize(fresh_);
@@ -320,6 +336,7 @@ class Adviser {
         if (!contains(advice_.not_checked, line)) advice_.not_checked.push_back(line);
       }
     }
+    count_waiting(same_faults.empty() ? fixed_.sample : same_faults);
     if (fresh_.empty()) return;
     advice_.first_fresh_seed = fresh_.front()->run.seed;
     advice_.verify = format("{} hunt {} --seeds {}..{}", shell_quoted(scenario_.catalog->program()),

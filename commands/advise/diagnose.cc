@@ -13,6 +13,7 @@
 #include "harness/run/concrete.h"
 #include "harness/run/failure.h"
 #include "reports/judge/judge.h"
+#include "reports/plain_text.h"
 #include "sim/base/phrase.h"
 #include "sim/base/text.h"
 
@@ -90,7 +91,9 @@ class Diagnostician {
 
  private:
   std::optional<Witness> find_needs() {
-    auto witness = with_needed_faults(experiments_, symptom_, run_);
+    // A few items may be harmed without the faults that harm most of them.
+    const auto size = size_in(run_, symptom_);
+    auto witness = with_needed_faults(experiments_, symptom_, run_, (size + 1) / 2);
     if (!witness || experiments_.is_stopped()) return std::nullopt;
     found_.faults = as_in_the_run(*witness->run, run_);
     if (!is_waiting(symptom_) && !is_traced(symptom_))
@@ -103,10 +106,16 @@ class Diagnostician {
                    : found_.faults.empty()     ? Phrase("it needs no fault, but {}.", all)
                    : found_.faults.size() == 1 ? Phrase("it needs this fault: {}.", all)
                                                : Phrase("it needs these faults: {}.", all);
-    if (is_waiting(symptom_))
-      found_.cause += Phrase(" The data flows again within a minute after that.");
+    if (const auto smaller = found_.faults.empty() ? 0 : size_without_faults(); smaller > 0)
+      found_.cause = Phrase("it affects {} without faults, and {} with: {}.",
+                            report::grouped(smaller), report::grouped(size), all);
     if (!needs.empty() || is_traced(symptom_)) found_.evidence = report::CauseEvidence::tested;
     return witness;
+  }
+
+  std::int64_t size_without_faults() {
+    const auto calm = experiments_.run_without_faults({}, request_.seed);
+    return calm.empty() ? 0 : size_in(*calm.front(), symptom_);
   }
 
   void try_remedies(const Observation& run) {
@@ -146,10 +155,8 @@ class Diagnostician {
     } else if (symptom_.kind == report::HarmKind::outage && !run_.has_dead_link) {
       action_ = Phrase("Set {}. That helps in this run; longer faults were not tried.", settings);
     } else {
-      action_ = Phrase(
-          "{}{} ends it in this run; `logquake advise` tests that with longer faults and more "
-          "load.",
-          note.empty() ? "" : note + " ", settings);
+      action_ = Phrase("{}{} ends it in this run; longer faults and more load were not tried.",
+                       note.empty() ? "" : note + " ", settings);
     }
     for (const auto& change : changes) {
       if (!change.price.empty()) action_ += " " + change.price;

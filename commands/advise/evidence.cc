@@ -34,6 +34,12 @@ bool shows(const Observation& seen, const Symptom& symptom) {
                              [&](const Symptom& own) { return is_same(own, symptom); });
 }
 
+std::int64_t size_in(const Observation& seen, const Symptom& symptom) {
+  const auto own = std::ranges::find_if(
+      seen.symptoms, [&](const Symptom& each) { return is_same(each, symptom); });
+  return own == seen.symptoms.end() ? 0 : own->count;
+}
+
 // A link that recovers by itself repeats work, as one that an operator restarts would.
 bool is_price(const Symptom& target, report::HarmKind kind) {
   if (kind == report::HarmKind::violation || kind == report::HarmKind::unjudged) return false;

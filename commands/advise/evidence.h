@@ -11,6 +11,8 @@
 namespace logquake::scenario::advice {
 
 bool shows(const Observation& seen, const Symptom& symptom);
+/// Returns the number of items that the symptom has harmed in that run.
+std::int64_t size_in(const Observation& seen, const Symptom& symptom);
 /// Whether a fix for `target` may cause harm of that kind, which is then reported with it.
 bool is_price(const Symptom& target, report::HarmKind kind);
 

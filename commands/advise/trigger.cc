@@ -37,8 +37,12 @@ void add_their_restarts(const sim::FaultPlan& plan, Steps& steps) {
 
 class FaultSearch {
  public:
-  FaultSearch(Experiments& experiments, const Symptom& symptom, Witness start)
-      : experiments_(experiments), symptom_(symptom), best_(std::move(start)) {}
+  FaultSearch(Experiments& experiments, const Symptom& symptom, std::int64_t least_size,
+              Witness start)
+      : experiments_(experiments),
+        symptom_(symptom),
+        least_size_(least_size),
+        best_(std::move(start)) {}
 
   Witness run() && {
     const auto numbers = sim::numbers_of(best_.scenario.plan);
@@ -94,7 +98,7 @@ class FaultSearch {
           dropped.size() == 1 ? sim::find_step(best_.scenario.plan, *dropped.begin()) : nullptr;
       const bool was_repair = step != nullptr && sim::only_undoes(step->what) &&
                               seen.fault_summary.count >= best_.run->fault_summary.count;
-      return !was_repair && shows(seen, symptom_);
+      return !was_repair && shows(seen, symptom_) && size_in(seen, symptom_) >= least_size_;
     };
     while (auto smaller = experiments_.first_accepted(
                next, chunks.size(), best_.run->run.seed,
@@ -104,6 +108,7 @@ class FaultSearch {
 
   Experiments& experiments_;
   const Symptom& symptom_;
+  std::int64_t least_size_;
   Witness best_;
 };
 
@@ -123,10 +128,10 @@ std::string workload_text(const Value& table) {
 }  // namespace
 
 std::optional<Witness> with_needed_faults(Experiments& experiments, const Symptom& symptom,
-                                          const Observation& run) {
+                                          const Observation& run, std::int64_t least_size) {
   auto start = experiments.written_out(run);
   if (!start) return std::nullopt;
-  return FaultSearch(experiments, symptom, {std::move(*start), &run}).run();
+  return FaultSearch(experiments, symptom, least_size, {std::move(*start), &run}).run();
 }
 
 std::vector<std::string> needed_workloads(Experiments& experiments, const Symptom& symptom,

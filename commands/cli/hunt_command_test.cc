@@ -31,20 +31,20 @@ class HuntCommand : public testing::CommandLineTest {
   }
 };
 
-TEST_F(HuntCommand, EndsWithItsVerdict) {
+TEST_F(HuntCommand, BeginsWithItsVerdict) {
   std::ofstream("bad.toml") << "[trial]\n[[workload]]\ntype = \"ticks\"\ncount = 9\n"
                                "[[expect]]\nchecker = \"few-ticks\"\nbelow = 5\n";
 
   const auto good = ask({"hunt", "./two.toml", "--seeds", "1..4", "--out", "good"});
-  const auto bad = ask({"hunt", "./bad.toml", "--seeds", "1..3", "--out", "bad"});
+  const auto bad = ask({"hunt", "./bad.toml", "--seeds", "1..3", "--out", "bad", "--full"});
 
   EXPECT_TRUE(
-      good.out.ends_with("\nPASSED: of 4 runs 4 passed, 0 violated, 0 crashed, 0 unknown, 0 "
-                         "nondeterministic\n"))
+      good.out.starts_with("PASSED: of 4 runs 4 passed, 0 violated, 0 crashed, 0 unknown, 0 "
+                           "nondeterministic\n"))
       << good.out;
   EXPECT_TRUE(
-      bad.out.ends_with("\nFAILED: of 3 runs 0 passed, 3 violated, 0 crashed, 0 unknown, 0 "
-                        "nondeterministic\n  few-ticks: violated in 3 runs\n"))
+      bad.out.starts_with("FAILED: of 3 runs 0 passed, 3 violated, 0 crashed, 0 unknown, 0 "
+                          "nondeterministic\n  few-ticks: violated in 3 runs\n"))
       << bad.out;
 }
 

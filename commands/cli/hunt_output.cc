@@ -27,11 +27,11 @@ void annotate_for_github(const report::CampaignSummary& summary, bool is_json) {
 
 int tell_hunt(const HuntReport& report, const std::string& directory, const Settings& settings) {
   const bool is_json = settings.format == "json";
-  // With the paths, the notices, the first failures and the next commands, the terminal shows at most 40 lines.
+  // With the paths and the next commands, the terminal shows at most 30 lines.
   print(is_json ? to_json(report)
-                : format("{0}/hunt.json\n{0}/hunt.html\n", directory) +
-                      (settings.full || settings.coverage ? to_text(report, settings.coverage)
-                                                          : brief_text(report, 31)));
+                : (settings.full || settings.coverage ? to_text(report, settings.coverage)
+                                                      : brief_text(report, 26)) +
+                      format("{0}/hunt.json\n{0}/hunt.html\n", directory));
   const auto& scenarios = report.campaign.scenarios;
   if (!is_json && !report.counts.outcome.empty() && scenarios.size() == 1 &&
       report.campaign.defects.empty())

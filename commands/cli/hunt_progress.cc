@@ -33,7 +33,9 @@ std::string progress_text(const HuntProgress& progress, std::optional<Duration> 
 
 void HuntLine::show(const HuntProgress& progress) {
   constexpr int most_told = 3;  // the summary repeats them, and needs the screen
-  if (!progress.news.empty() && told_++ < most_told) {
+  // A short hunt shows its answer first.
+  const bool is_early_failure = progress.runs > progress.resumed && progress.elapsed < 5s;
+  if (!progress.news.empty() && !is_early_failure && told_++ < most_told) {
     line_.say(progress.news);
     if (told_ == most_told) line_.say("further failures are counted but not printed");
   }

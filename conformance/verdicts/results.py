@@ -29,8 +29,8 @@ def with_parts(scenario: str) -> str:
     return re.sub(r"^include (\S+)$", lambda name: (HERE / "parts" / name[1]).read_text(), scenario, flags=re.MULTILINE)
 
 
-def cli(folder: Path, *words: str) -> subprocess.CompletedProcess[str]:
-    return subprocess.run([LOGQUAKE, *words], cwd=folder, capture_output=True, text=True, timeout=600, check=False)
+def cli(folder: Path, *words: str, stdin: str = "") -> subprocess.CompletedProcess[str]:
+    return subprocess.run([LOGQUAKE, *words], cwd=folder, input=stdin, capture_output=True, text=True, timeout=600, check=False)
 
 
 def run_by_default(scenario: str, *arguments: str) -> Result:

@@ -37,6 +37,24 @@ std::string first_run_text(const HuntReport& report, const report::HarmTotal& to
   return {};
 }
 
+/// Adds the most frequent one of all scenarios.
+void add_recurrence(const HuntReport& report, std::map<std::string, Recurrence> RunSummary::*kind,
+                    std::string_view label, std::vector<std::string>& lines) {
+  const Recurrence* first = nullptr;
+  std::int64_t kinds = 0;
+  for (const auto& summary : report.summaries) {
+    for (const auto& [key, each] : summary.*kind) {
+      ++kinds;
+      if (first == nullptr || each.runs > first->runs) first = &each;
+    }
+  }
+  if (first == nullptr) return;
+  lines.push_back(
+      format("{} in {}, as in seed {}: {}{}", label, report::counted(first->runs, "run"),
+             first->first_seed, report::without_middle(report::readable(first->sentence), 160),
+             kinds > 1 ? format(" …and {}", report::counted(kinds - 1, "rarer kind")) : ""));
+}
+
 /// The command that tests a cause which no experiment of the hunt has tested.
 std::string untested_cause_text(const HuntReport& report) {
   for (const auto& summary : report.summaries) {
@@ -82,6 +100,8 @@ std::vector<std::string> hunt_headline(const HuntReport& report, std::size_t mos
     lines.push_back(format("Seed {}. {}", cause.seed, report::diagnosis_text(cause)));
   if (auto command = untested_cause_text(report); !command.empty())
     lines.push_back(std::move(command));
+  add_recurrence(report, &RunSummary::at_end, "At the end", lines);
+  add_recurrence(report, &RunSummary::troubles, "Repeated trouble", lines);
   for (const auto& [flow, runs] : report.not_checked)
     lines.push_back(format("not checked in {}: {}", report::counted(runs, "run"), flow));
   if (!report.campaign.checks_models)

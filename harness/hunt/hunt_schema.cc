@@ -145,6 +145,8 @@ constexpr std::string_view log_schema = R"json({
       "harm": {"type": "string"}, "counts": {"type": "object", "additionalProperties": {"type": "integer"}},
       "allowed_by": {"type": "array", "items": {"type": "string"}},
       "runs": {"type": "integer"}, "first_seed": {"type": "integer"}}}},
+    "at_end": {"type": "array", "items": {"type": "object"}, "description": "the metrics that end worse than they began"},
+    "troubles": {"type": "array", "items": {"type": "object"}, "description": "the repeated errors that cost most time"},
     "untraced": {"type": "array", "items": {"type": "string"}, "description": "harms whose cause the run does not show"},
     "not_checked": {"type": "array", "items": {"type": "string"}},
     "flows": {"type": "array", "description": "the checked data flows", "items": {"type": "object", "properties": {

@@ -384,7 +384,7 @@ TEST(Hunt, IsTheSameCampaignWithARewordedDescription) {
   EXPECT_NE(difference_of(earlier, reworded), "");
 }
 
-TEST(Hunt, NamesEachViolatedCheckerOnceInItsLastLines) {
+TEST(Hunt, NamesEachViolatedCheckerOnceBelowItsVerdict) {
   Campaign campaign;
   campaign.scenarios.emplace_back();
   HuntReport report(campaign);
@@ -394,7 +394,7 @@ TEST(Hunt, NamesEachViolatedCheckerOnceInItsLastLines) {
 
   const auto text = to_text(report, false);
 
-  EXPECT_TRUE(text.ends_with(" nondeterministic\n  liveness: violated in 3 runs\n")) << text;
+  EXPECT_TRUE(text.contains(" nondeterministic\n  liveness: violated in 3 runs\n\n")) << text;
 }
 
 TEST(Hunt, ReturnsTheWorstOfItsVerdicts) {

@@ -219,21 +219,26 @@ std::string coverage_line(const Coverage& coverage) {
       coverage.facts().size());
 }
 
-/// What nobody may miss: the last lines.
 std::string verdict_text(const HuntReport& report) {
   std::string text;
   for (const auto& line : hunt_headline(report, 3))
-    text += format("{}{}\n", text.empty() ? "\n" : "  ", report::readable(line));
+    text += format("{}{}\n", text.empty() ? "" : "  ", report::readable(line));
+  if (!report.missing_probes.empty())
+    text += format("  required probes that no run reached: {}\n",
+                   some_of(report.missing_probes, report.missing_probes.size()));
+  return text;
+}
+
+std::string violation_totals(const HuntReport& report) {
   // Failures are grouped by scenario and message, so one checker can have several groups.
   std::map<std::string, std::int64_t> totals;
   for (const auto& failure : failures_that_count(report)) {
     // For the other verdicts the "checker" is only the verdict again, which the headline counts.
     if (failure.verdict == report::Verdict::violated) totals[failure.checker] += failure.count;
   }
+  std::string text;
   for (const auto& [checker, runs] : totals)
     text += format("  {}: violated in {}\n", checker, report::counted(runs, "run"));
-  if (!report.missing_probes.empty())
-    text += format("  {} required probes were never reached\n", report.missing_probes.size());
   return text;
 }
 
@@ -320,34 +325,45 @@ std::string to_json(const HuntReport& report) {
 
 namespace {
 
-/// Of anomalies and of kinds of failures it shows only the first ones.
-std::string summary_text(const HuntReport& report, bool names_coverage, std::size_t most_anomalies,
-                         std::size_t most_failures) {
-  std::size_t anomalies = 0;
-  std::size_t failures = 0;
+std::string failure_lines(const HuntReport& report, const HuntFailure& failure,
+                          bool names_checker) {
+  const auto& cheapest = failure.cheapest;
+  return format("\n{}{} in {} of {} runs, first in seed {}{}:\n  {}\n  reproduce: {}\n",
+                !names_checker || failure.checker == "unknown" ? "" : failure.checker + " ",
+                report::name_of(failure.verdict), failure.count,
+                report.scenarios[failure.scenario].runs, failure.first.seed,
+                cheapest.seed == failure.first.seed
+                    ? std::string()
+                    : format(", shortest in seed {} ({} events)", cheapest.seed, cheapest.events),
+                cheapest.message, cheapest.command);
+}
+
+std::string size_lines(const HuntReport& report, bool lists_scenarios) {
   const auto& campaign = report.campaign;
-  const auto milliseconds = std::max<std::int64_t>(1, report.wall / 1ms);
   const auto& counts = report.counts;
-  auto text = format("{}: {} runs, seeds {} to {}{}{}\n",
+  auto text = format("\n{}: {} runs, seeds {} to {}{}{}\n",
                      report::readable(scenario_names(campaign)), counts.runs, campaign.first,
                      report.last, shard_text(campaign), report.interrupted ? ", interrupted" : "");
-  const bool lists_scenarios =
-      campaign.scenarios.size() > 1 && !is_comparison(campaign) && most_anomalies > 0;
+  lists_scenarios &= campaign.scenarios.size() > 1 && !is_comparison(campaign);
   for (std::size_t at = 0; lists_scenarios && at < campaign.scenarios.size(); ++at) {
     text += format("    {}: {} runs, {}\n", report::readable(campaign.scenarios[at].name),
                    report.scenarios[at].runs, verdict_counts_text(report.scenarios[at]));
   }
+  const auto milliseconds = std::max<std::int64_t>(1, report.wall / 1ms);
   const auto rate = counts.runs * 10'000 / milliseconds;
-  text +=
-      format("  {} of real time, {}.{} runs/s, {} simulated ({}x real time), {} events\n",
-             logquake::to_text(Duration(milliseconds * 1ms)), rate / 10, rate % 10,
-             logquake::to_text(std::chrono::duration_cast<std::chrono::seconds>(report.simulated)),
-             report.simulated / 1ms / milliseconds, report.events);
+  return text + format("  {} of real time, {}.{} runs/s, {} simulated ({}x real time), {} events\n",
+                       logquake::to_text(Duration(milliseconds * 1ms)), rate / 10, rate % 10,
+                       logquake::to_text(
+                           std::chrono::duration_cast<std::chrono::seconds>(report.simulated)),
+                       report.simulated / 1ms / milliseconds, report.events);
+}
+
+std::string anomaly_lines(const HuntReport& report) {
+  std::string text;
   for (const bool is_of_program : {true, false}) {
     std::string lines;
     for (const auto& anomaly : report.anomalies) {
-      if (anomaly.clause.starts_with("S-PRG-") != is_of_program || ++anomalies > most_anomalies)
-        continue;
+      if (anomaly.clause.starts_with("S-PRG-") != is_of_program) continue;
       lines += format("    {}{}{}: {} in {}, first in seed {}\n", anomaly.clause,
                       anomaly.clause.empty() ? "" : " ", anomaly.checker, anomaly.count,
                       report::counted(anomaly.runs, "run"), anomaly.first_seed);
@@ -357,50 +373,38 @@ std::string summary_text(const HuntReport& report, bool names_coverage, std::siz
                           : "  anomalies allowed by this configuration:\n";
     text += lines;
   }
-  if (most_anomalies > 0) text += idle_lines(report.idle);
-  if (names_coverage) {
-    for (const auto& line : coverage_lines(report)) text += format("  {}\n", line);
-  } else {
-    text += format("  {}\n", coverage_line(report.coverage));
-  }
-  if (!report.missing_probes.empty()) {
-    text += format("\nrequired probes that no run reached: {}\n",
-                   some_of(report.missing_probes, report.missing_probes.size()));
-  }
-  for (const auto& failure : failures_that_count(report)) {
-    if (++failures > most_failures) continue;
-    const auto of = report.scenarios[failure.scenario].runs;
-    const auto& cheapest = failure.cheapest;
-    text += format("\n{}{} in {} of {} runs, first in seed {}{}:\n  {}\n  reproduce: {}\n",
-                   failure.checker == "unknown" ? "" : failure.checker + " ",
-                   report::name_of(failure.verdict), failure.count, of, failure.first.seed,
-                   cheapest.seed == failure.first.seed ? std::string()
-                                                       : format(", shortest in seed {} ({} events)",
-                                                                cheapest.seed, cheapest.events),
-                   cheapest.message, cheapest.command);
-  }
-  if (is_comparison(campaign)) text += comparison_text(report);
-  if (most_anomalies != SIZE_MAX)
-    text += format("  hunt.html and --full have {}all anomalies\n",
-                   failures > most_failures
-                       ? format("{} more kinds of failures, and ", failures - most_failures)
-                       : "");
-  return text + verdict_text(report);
+  return text;
 }
 
 }  // namespace
 
 std::string to_text(const HuntReport& report, bool names_coverage) {
-  return summary_text(report, names_coverage, SIZE_MAX, SIZE_MAX);
+  auto text = verdict_text(report) + violation_totals(report);
+  for (const auto& failure : failures_that_count(report))
+    text += failure_lines(report, failure, true);
+  if (is_comparison(report.campaign)) text += comparison_text(report);
+  text += size_lines(report, true) + anomaly_lines(report) + idle_lines(report.idle);
+  if (!names_coverage) return text + format("  {}\n", coverage_line(report.coverage));
+  for (const auto& line : coverage_lines(report)) text += format("  {}\n", line);
+  return text;
 }
 
 std::string brief_text(const HuntReport& report, std::ptrdiff_t lines) {
-  auto text = to_text(report);
-  const auto is_long = [&] { return std::ranges::count(text, '\n') > lines; };
-  if (is_long()) text = summary_text(report, false, 4, SIZE_MAX);
-  for (std::size_t failures = 6; failures > 0 && is_long(); --failures)
-    text = summary_text(report, false, 0, failures);
-  return text;
+  const auto failures = failures_that_count(report);
+  const auto head = verdict_text(report);
+  const auto comparison = is_comparison(report.campaign) ? comparison_text(report) : "";
+  for (auto shown = std::min<std::size_t>(failures.size(), 6);; --shown) {
+    auto text = head;
+    for (const auto& failure : std::span(failures).first(shown))
+      text += failure_lines(report, failure, false);
+    text += comparison + size_lines(report, report.campaign.scenarios.size() <= 8);
+    if (shown == failures.size()) text += idle_lines(report.idle);
+    text += format("  hunt.html and --full have {}the checkers, their rules and the coverage\n",
+                   shown < failures.size()
+                       ? format("{} more kinds of failures, ", failures.size() - shown)
+                       : "");
+    if (shown <= 1 || std::ranges::count(text, '\n') <= lines) return text;
+  }
 }
 
 report::CampaignSummary summary_of(const HuntReport& report) {

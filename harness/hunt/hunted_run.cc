@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "harness/document/json_fields.h"
+#include "reports/account_text.h"
 #include "reports/judge/causes.h"
 
 namespace logquake::scenario {
@@ -44,6 +45,13 @@ HuntedRun hunted_run_of(const RunResult& result) {
                 .untraced = report::untraced_harms(report)};
   run.timings = result.timings;
   run.explanations = report::explanations_of(report);
+  const auto& account = report::account_of(report);
+  for (const auto& state : account.at_end) {
+    if (std::ranges::count(run.at_end, state.metric, &report::EndState::metric) == 0)
+      run.at_end.push_back(state);
+  }
+  run.troubles = account.troubles;
+  run.troubles.resize(std::min<std::size_t>(run.troubles.size(), 3));
   for (const auto& flow : report.flows) {
     if (!flow.not_checked.empty()) continue;
     run.flows.push_back({flow.kind, flow.from, flow.to, flow.unit, flow.total, flow.delivered,

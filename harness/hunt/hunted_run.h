@@ -10,6 +10,7 @@
 
 #include "harness/run/failure.h"
 #include "harness/run/runner.h"
+#include "reports/account.h"
 #include "reports/judge/harm_explanation.h"
 #include "reports/outcome.h"
 #include "reports/run_report.h"
@@ -102,6 +103,8 @@ struct HuntedRun {
   std::vector<HuntedRun> others{};
   std::vector<report::HarmKind> untraced{};  // see report::untraced_harms()
   std::vector<report::HarmExplanation> explanations{};
+  std::vector<report::EndState> at_end{};   // the first of each metric
+  std::vector<report::Trouble> troubles{};  // the three that cost most
   bool operator==(const HuntedRun&) const = default;
 
   /// Its line of hunt.jsonl: a format that other versions read.
@@ -146,6 +149,8 @@ struct HuntedRun {
     io.unless_empty("others", others);
     io.unless_empty("untraced", untraced);
     io.unless_empty("explanations", explanations);
+    io.unless_empty("at_end", at_end);
+    io.unless_empty("troubles", troubles);
   }
 };
 

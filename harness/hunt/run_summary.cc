@@ -1,7 +1,10 @@
 #include "harness/hunt/run_summary.h"
 
 #include <algorithm>
+#include <set>
 
+#include "reports/account_text.h"
+#include "reports/plain_text.h"
 #include "sim/base/contains.h"
 
 namespace logquake::scenario {
@@ -59,6 +62,18 @@ void add_flow_counts(std::vector<FlowCounts>& sums, const FlowCounts& flow) {
   for (const auto& [harm, count] : flow.upstream) sum->upstream[harm] += count;
 }
 
+void add_health(RunSummary& summary, const HuntedRun& run) {
+  for (const auto& state : run.at_end)
+    ++summary.at_end.try_emplace(state.metric, 0, run.seed, state.sentence).first->second.runs;
+  std::set<std::string> seen;
+  for (const auto& trouble : run.troubles) {
+    const auto [key, is_new] = seen.insert(report::without_numbers(trouble.first.sentence));
+    if (!is_new) continue;
+    auto& known = summary.troubles[*key];
+    if (known.runs++ == 0) known = {1, run.seed, report::trouble_line(trouble)};
+  }
+}
+
 std::optional<Duration> slowest_of(const std::vector<TimingSummary>& timings, bool of_writes,
                                    int percent) {
   std::optional<Duration> slowest;
@@ -104,6 +119,7 @@ void RunSummary::add(const HuntedRun& run) {
   if (worst == RunClass::failed && !first_failed) first_failed = example_run_of(run);
   if (first_seeds.size() < most_seeds) first_seeds.push_back({run.seed, worst});
   add_timings(*this, run);
+  add_health(*this, run);
   if (!run.flows.empty()) ++runs_with_flows;
   for (const auto& flow : run.flows) add_flow_counts(flows, flow);
   of_runs.fold(run.fingerprint);

@@ -52,6 +52,13 @@ struct TimingSummary {
 enum class RunClass : std::uint8_t { clean, other_harm, unknown, loss, failed };
 RunClass class_of(const HuntedRun& run);
 
+/// An unhealthy end or a repeated trouble that several runs may have.
+struct Recurrence {
+  std::int64_t runs = 0;
+  std::uint64_t first_seed = 0;
+  std::string sentence{};  // of that seed
+};
+
 struct RunSummary {
   /// The first run that shows something becomes its example.
   void add(const HuntedRun& run);
@@ -90,6 +97,8 @@ struct RunSummary {
   std::optional<HarmedRun> first_untraced_failure{};  // that harm fails that run
   /// Of the runs in `first_harmed`. Earlier releases did not record them.
   std::map<report::Harm, report::HarmExplanation> explanations{};
+  std::map<std::string, Recurrence> at_end{};    // by metric
+  std::map<std::string, Recurrence> troubles{};  // by their sentence without numbers
 };
 
 }  // namespace logquake::scenario

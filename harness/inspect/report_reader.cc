@@ -8,6 +8,7 @@
 
 #include "harness/document/json_fields.h"
 #include "harness/document/whole_json.h"
+#include "reports/account.h"
 #include "reports/locales/phrase_json.h"
 #include "reports/machine/schema.h"
 #include "reports/report_phrases.h"
@@ -158,6 +159,18 @@ void read_lists(const Json& json, report::RunReport& report) {
   }
 }
 
+void read_account(const Json& json, report::RunReport& report) {
+  if (!json.contains("account")) return;
+  auto account = from_json_line<report::Account>(printed_json(json.at("account")));
+  for (const auto& each : json.value("series", Json::array())) {
+    const auto& series =
+        account.series.emplace_back(from_json_line<report::Series>(printed_json(each)));
+    if (series.values.size() != series.at_ms.size() || !std::ranges::is_sorted(series.at_ms))
+      throw std::out_of_range("series: expected one value for each of its ascending times");
+  }
+  report.account = std::make_shared<const report::Account>(std::move(account));
+}
+
 /// Gives each message its template. Results of 0.6.0 and earlier have only the English texts.
 void read_phrases(const Json& json, report::RunReport& report) {
   std::set<Phrase> phrases;
@@ -197,6 +210,7 @@ report::RunReport read_report(const Json& json) {
   report.wall = Duration(json.at("wall_ns").get<std::int64_t>());
   json.at("counts").get_to(report.counts);
   read_lists(json, report);
+  read_account(json, report);
   read_phrases(json, report);
   json.at("reproduce").get_to(report.replay_command);
   return report;

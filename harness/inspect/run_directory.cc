@@ -27,6 +27,7 @@
 #include "harness/run/report_secrets.h"
 #include "harness/scenario/fault_reader.h"
 #include "reports/machine/json_report.h"
+#include "reports/machine/open_metrics.h"
 #include "reports/plain_text.h"
 #include "sim/base/format.h"
 
@@ -195,6 +196,7 @@ std::vector<NamedFile> files_beside_trace(const Scenario& scenario, const RunRes
   own.scenario = carried(files);
   files.emplace_back("result.json",
                      with_environment(scenario, report::stored_json_report(result.report)));
+  if (result.report.account) files.emplace_back("metrics.txt", report::open_metrics(result.report));
   const auto clauses = cited_clauses(result.report, scenario.catalog);
   files.emplace_back("report.html",
                      report::html_page(result.report, clauses, views_of(*scenario.kit), own));

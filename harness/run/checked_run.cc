@@ -14,6 +14,13 @@
 #include "sim/trace/step.h"
 
 namespace logquake::scenario {
+namespace {
+
+bool has_state(const Scenario& scenario, const RunRequest& request) {
+  return has_steps(scenario.document) || !request.invariants.empty();
+}
+
+}  // namespace
 
 CheckedRun::CheckedRun(const Scenario& scenario, const RunRequest& request,
                        const sim::Strategy& strategy)
@@ -21,7 +28,9 @@ CheckedRun::CheckedRun(const Scenario& scenario, const RunRequest& request,
       request_(request),
       secrets_(secrets_of(scenario.document)),
       plan_(plan_for(scenario, request.seed)),
+      account_(request.record || has_state(scenario, request)),
       simulation_(simulation_options(scenario, request, strategy)) {
+  account_.start_sampling(simulation_);
   if (request.events != nullptr) simulation_.trace().keep_events(*request.events);
   simulation_.trace().subscribe_selective(
       [this](const sim::TraceEvent& event) { check_step(event); });
@@ -43,13 +52,15 @@ CheckedRun::CheckedRun(const Scenario& scenario, const RunRequest& request,
 void CheckedRun::build_world() {
   if (std::ranges::any_of(plan_.steps, sim::waits_from_boot))
     simulation_.injector().arm_for_boot(plan_);
+  account_.add_monitors(simulation_, *scenario_.setup);
   world_ = scenario_.setup->build(simulation_);
-  if (has_steps(scenario_.document) || !request_.invariants.empty())
-    state_.emplace(simulation_, *scenario_.setup, request_.invariants);
+  if (has_state(scenario_, request_))
+    state_.emplace(simulation_, *scenario_.setup, account_, request_.invariants);
 }
 
 void CheckedRun::begin_load() {
   load_began_ = simulation_.now();
+  account_.begin_load(simulation_.now());
   simulation_.record(PhaseBegan{"load"});
   simulation_.injector().arm(plan_);
   world_->start_load();
@@ -58,6 +69,7 @@ void CheckedRun::begin_load() {
 
 sim::EventId CheckedRun::begin_healing() {
   healing_began_ = simulation_.now();
+  account_.end_load(simulation_.now());
   const auto healing = simulation_.record(PhaseBegan{"healing"});
   simulation_.injector().disarm();
   world_->stop_load();
@@ -146,6 +158,7 @@ void CheckedRun::complete(RunResult& result, const report::RunEnd& end) {
   add_findings(report, scenario_, all_findings(), explained_);
   store_judgement(report::judge(report, scenario_.bans, end), report);
   if (recording_) recording_->move_into(report);
+  report.account = std::make_shared<report::Account>(account_.finish(report));
   hide_secrets(report, secrets_);
 
   result.plan = plan_;

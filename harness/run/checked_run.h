@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "harness/account/run_account.h"
 #include "harness/process/watched_simulation.h"
 #include "harness/run/checker_dispatch.h"
 #include "harness/run/fact_counter.h"
@@ -25,6 +26,8 @@ class CheckedRun {
   /// The scenario and the request must outlive this.
   CheckedRun(const Scenario& scenario, const RunRequest& request, const sim::Strategy& strategy);
 
+  ~CheckedRun() { account_.stop_sampling(); }
+
   const Scenario& scenario() const { return scenario_; }
   const RunRequest& request() const { return request_; }
   sim::FaultPlan& plan() { return plan_; }
@@ -32,6 +35,8 @@ class CheckedRun {
   /// Only after build_world().
   World& world() { return *world_; }
   const PlatformState& state() { return state_.value().state(); }
+
+  report::Account account_so_far() const { return account_.so_far(simulation_.now()); }
 
   void build_world();
   /// Arms the faults and the request's invariants, and starts the workload.
@@ -94,6 +99,7 @@ class CheckedRun {
   bool is_violated_ = false;
   bool checks_invariants_ = false;
   sim::Stop stop_{sim::Stop::Reason::condition, {}};
+  RunAccount account_;
   sim::Simulation simulation_;
   WatchedSimulation watched_{simulation_};
   std::optional<RunRecording> recording_;

@@ -142,6 +142,7 @@ class OneRun {
     };
     stage_.emplace(scenario_, run_.simulation(), run_.world(), run_.plan(), run_for);
     stage_->set_findings(run_.all_findings());
+    stage_->set_account([this] { return run_.account_so_far(); });
     player_.emplace(*stage_, run_.world());
   }
 

@@ -11,6 +11,7 @@
 #include "harness/endpoint/journal.h"
 #include "harness/endpoint/visitors.h"
 #include "harness/scenario/scenario.h"
+#include "reports/account.h"
 #include "sim/fault.h"
 #include "sim/simulation.h"
 #include "sim/trace/kernel_facts.h"
@@ -54,6 +55,9 @@ class Stage {
   Visitors& visitors() const { return *visitors_; }
   /// What the checkers have found so far. The runner lends them.
   const std::vector<const Findings*>& findings() const { return findings_; }
+  /// Returns what is unhealthy now, and the trouble so far.
+  report::Account account() const { return account_(); }
+  void set_account(std::function<report::Account()> account) { account_ = std::move(account); }
   void set_findings(std::vector<const Findings*> findings) { findings_ = std::move(findings); }
 
  private:
@@ -71,6 +75,7 @@ class Stage {
   bool goes_on_ = true;
   std::string cut_short_;
   std::vector<const Findings*> findings_;
+  std::function<report::Account()> account_;
 };
 
 }  // namespace logquake::scenario

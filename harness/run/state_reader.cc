@@ -27,9 +27,10 @@ std::string node_state_text(const sim::Simulation& simulation, sim::NodeId node)
   return state == State::up ? "up" : state == State::paused ? "paused" : "down";
 }
 
-StateReader::StateReader(sim::Simulation& simulation, const Setup& setup,
+StateReader::StateReader(sim::Simulation& simulation, const Setup& setup, const RunAccount& account,
                          std::vector<Invariant> invariants)
     : simulation_(simulation),
+      account_(account),
       invariants_(std::move(invariants)),
       has_running_checks_(!std::ranges::all_of(invariants_, &Invariant::is_only_at_end)) {
   if (const auto* stepped = setup.steps()) view_ = stepped->watch_state(simulation);
@@ -45,10 +46,15 @@ StateReader::StateReader(sim::Simulation& simulation, const Setup& setup,
 }
 
 const PlatformState& StateReader::state() {
+  update_platform();
+  state_.metrics = account_.values(simulation_.now());
+  return state_;
+}
+
+void StateReader::update_platform() {
   for (const auto id : simulation_.nodes())
     state_.nodes[simulation_.node(id).name()] = node_state_text(simulation_, id);
   if (view_) view_->update(state_);
-  return state_;
 }
 
 sim::EventId StateReader::last_change() const {
@@ -68,12 +74,15 @@ bool StateReader::check_at_end() { return check(true); }
 
 bool StateReader::check(bool is_at_end) {
   bool holds = true;
-  const auto& now = state();
+  update_platform();
+  // Reading all metrics at each change would take longer than the run.
+  if (std::exchange(metrics_until_, account_.next_sample()) != account_.next_sample() || is_at_end)
+    state_.metrics = account_.values(simulation_.now());
   for (std::size_t at = 0; at < invariants_.size(); ++at) {
     auto& invariant = invariants_[at];
     if (invariant.is_only_at_end && !is_at_end) continue;
     findings_[at].judge(simulation_.now(), is_at_end ? sim::EventId() : last_change());
-    if (auto problem = problem_of(invariant, now); !problem.empty()) {
+    if (auto problem = problem_of(invariant, state_); !problem.empty()) {
       findings_[at].violation("", std::move(problem));
       holds = false;
     } else if (is_at_end) {

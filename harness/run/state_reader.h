@@ -4,6 +4,7 @@
 #include <memory>
 #include <vector>
 
+#include "harness/account/run_account.h"
 #include "harness/scenario/checker.h"
 #include "harness/scenario/invariant.h"
 #include "harness/scenario/kit.h"
@@ -17,7 +18,8 @@ std::string node_state_text(const sim::Simulation& simulation, sim::NodeId node)
 class StateReader {
  public:
   /// Must exist before the first event. The simulation must outlive it.
-  StateReader(sim::Simulation& simulation, const Setup& setup, std::vector<Invariant> invariants);
+  StateReader(sim::Simulation& simulation, const Setup& setup, const RunAccount& account,
+              std::vector<Invariant> invariants);
 
   /// Valid until the simulation goes on.
   const PlatformState& state();
@@ -30,10 +32,13 @@ class StateReader {
   const std::vector<Findings>& findings() const { return findings_; }
 
  private:
+  void update_platform();
   sim::EventId last_change() const;
   bool check(bool is_at_end);
 
   sim::Simulation& simulation_;
+  const RunAccount& account_;
+  Instant metrics_until_ = Instant::min();
   std::shared_ptr<StateView> view_;  // null for a plugin without one
   std::shared_ptr<sim::EventId> last_node_change_ = std::make_shared<sim::EventId>();
   std::vector<Invariant> invariants_;

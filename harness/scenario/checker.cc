@@ -63,7 +63,8 @@ void Findings::breach(Breach breach, const Grant& grant) {
       .item = std::move(breach.item),
       .entry = std::string(grant.cause.empty() ? grant.excuse->name : grant.cause),
       .why = grant.why.empty() ? Phrase::translatable(grant.excuse->when) : grant.why,
-      .is_indirect = breach.is_indirect};
+      .is_indirect = breach.is_indirect,
+      .stall = std::move(breach.stall)};
   is_forbidden ? forbid_anomaly(std::move(anomaly)) : add_anomaly(std::move(anomaly));
 }
 

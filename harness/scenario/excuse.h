@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "reports/harm.h"
+#include "reports/timing.h"
 #include "sim/base/phrase.h"
 #include "sim/trace/fact.h"
 
@@ -60,6 +61,7 @@ struct Breach {
   std::string item{};         // likewise
   bool is_only_risk = false;  // the harm has not happened: it is noted, and not counted
   bool is_indirect = false;   // see report::Anomaly
+  std::optional<report::Stall> stall{};
 };
 
 }  // namespace logquake::scenario

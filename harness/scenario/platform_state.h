@@ -78,8 +78,10 @@ struct PlatformState {
   std::map<std::string, Connector> connectors{};
   /// The committed rows, by "shop.orders". The tables of a server that is down are missing.
   std::map<std::string, std::vector<TableRow>> tables{};
+  /// By `name{label="value"}`, and the total of each by its name alone. docs/metrics.md lists them.
+  std::map<std::string, std::int64_t> metrics{};
   bool operator==(const PlatformState&) const = default;
-  LOGQUAKE_FIELDS(nodes, partitions, controller, quorum, groups, connectors, tables);
+  LOGQUAKE_FIELDS(nodes, partitions, controller, quorum, groups, connectors, tables, metrics);
 };
 
 }  // namespace logquake::scenario

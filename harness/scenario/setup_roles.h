@@ -11,8 +11,13 @@
 #include "harness/scenario/pending_work.h"
 #include "reports/pipeline_view.h"
 
+namespace logquake::sim {
+class Simulation;
+}  // namespace logquake::sim
+
 namespace logquake::scenario {
 
+class Monitors;
 class SteppedSetup;
 
 /// The role of a setup that finds mistakes in a scenario before it runs.
@@ -50,6 +55,8 @@ class DataPaths {
   virtual std::set<std::string> internal_scopes() const { return {}; }
   /// Returns what `check` prints and the pages draw. `document` has the places of the settings.
   virtual report::PipelineView pipeline_view(const Value& /*document*/) const { return {}; }
+  /// Adds the monitors of one run, before its world is built. See harness/scenario/monitor.h.
+  virtual void add_monitors(sim::Simulation& /*simulation*/, Monitors& /*monitors*/) const {}
 
  protected:
   ~DataPaths() = default;

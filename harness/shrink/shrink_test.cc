@@ -201,8 +201,9 @@ TEST(Shrink, TheStoryTellsWhatIsLeftWhatBreaksAndTheNearestRunThatPasses) {
   }
   std::vector<std::string> names;
   for (const auto& [name, content] : files) names.push_back(name);
-  EXPECT_EQ(names, (std::vector<std::string>{"scenario.toml", "plan.toml", "result.json",
-                                             "report.html", "trace.jsonl", "story.md"}));
+  EXPECT_EQ(names,
+            (std::vector<std::string>{"scenario.toml", "plan.toml", "result.json", "metrics.txt",
+                                      "report.html", "trace.jsonl", "story.md"}));
 }
 
 }  // namespace

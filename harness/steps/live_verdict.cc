@@ -2,12 +2,14 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <ranges>
 #include <utility>
 #include <vector>
 
 #include "harness/document/document_secrets.h"
 #include "harness/run/report_secrets.h"
 #include "harness/scenario/covers_table.h"
+#include "reports/account_text.h"
 #include "reports/judge/harm_explanation.h"
 #include "reports/judge/judge.h"
 #include "reports/locales/catalogue.h"
@@ -28,6 +30,11 @@ std::string verdict_as_json(std::string_view name, const std::string& headline,
   for (const auto& violation : run.violations)
     details.push_back(Phrase("{}: {}", violation.checker, violation.message));
   details.insert(details.end(), run.doubts.begin(), run.doubts.end());
+  const auto& account = report::account_of(run);
+  for (const auto& line : report::end_state_lines(account.at_end))
+    details.push_back(is_final ? Phrase("At the end: {}", line) : Phrase("Now: {}", line));
+  for (const auto& trouble : account.troubles | std::views::take(3))
+    details.push_back(Phrase("Repeated trouble: {}", report::trouble_line(trouble)));
   for (auto& line : report::covers_lines(run.covers)) details.push_back(std::move(line));
   for (const auto& line : report::not_checked_of(run))
     details.push_back(Phrase("Not checked: {}", line));
@@ -77,6 +84,7 @@ report::RunReport provisional_report(const Stage& stage) {
   report::RunReport run;
   run.simulated = stage.now();
   run.covers = covers_of(stage.scenario());
+  run.account = std::make_shared<report::Account>(stage.account());
   run.flows = stage.world().flows(false);
   // Data in flight is not an outage while the session lasts.
   for (auto& flow : run.flows)
@@ -107,6 +115,13 @@ std::string provisional_verdict_json(const report::RunReport& so_far) {
   if (!harms.empty())
     return verdict_as_json("allowed",
                            format("No violation{}. This configuration allows it.", harms), so_far);
+  if (const auto& states = report::account_of(so_far).at_end; !states.empty()) {
+    // A stall says most about what the clients experience.
+    const auto is_stall = [](const auto& each) { return each.metric.ends_with("seconds"); };
+    const auto stall = std::ranges::find_if(states, is_stall);
+    const auto& worst = stall != states.end() ? *stall : states.front();
+    return verdict_as_json("no-violation", format("No violation, but {}", worst.sentence), so_far);
+  }
   if (std::ranges::none_of(so_far.flows, [](const auto& flow) { return flow.total > 0; }))
     return verdict_as_json("no-data", "No violation, but no records or rows to check yet", so_far);
   return verdict_as_json("no-violation", "No violation, data loss or duplicates found", so_far);

@@ -63,6 +63,8 @@ std::string TableEmptied::sentence() const {
   return format("table {} is {}", table, dropped ? "dropped" : "truncated");
 }
 std::string StatementFailed::sentence() const {
+  // PostgreSQL's errors have no number.
+  if (number == 0) return format("connection {} got error {} for: {}", connection, message, sql);
   return format("connection {} got error {} ({}) for: {}", connection, number, message, sql);
 }
 

@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 #include <set>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "reports/account_text.h"
 #include "reports/html/html_chain.h"
 #include "reports/html/html_clauses.h"
 #include "reports/html/html_pipeline.h"
@@ -142,7 +144,8 @@ class Page {
 
   std::string_view tone() const {
     if (has_passed_with_harm(report_)) return "tone-warn";
-    if (report_.verdict == Verdict::passed) return "tone-good";
+    if (report_.verdict == Verdict::passed)
+      return health_warning(report_).empty() ? "tone-good" : "tone-warn";
     return report_.verdict == Verdict::unknown ? "tone-warn" : "tone-bad";
   }
 
@@ -150,10 +153,51 @@ class Page {
     put("<div><dt>{}</dt><dd>{}</dd></div>", html_phrase(name), html_phrase(value));
   }
 
+  void cited(const CitedEvent& event, const std::string& when, const std::string& remark = {}) {
+    put(R"(<li{}><span class="when">{}</span> <span class="who">{}</span> <span class="said">{}{}</span></li>)",
+        row_mark(sim::EventId(event.id)), when, e(event.node), e(root_cause_line(event.sentence)),
+        remark);
+  }
+
+  void health() {
+    constexpr std::size_t most_troubles = 5;
+    const auto& account = account_of(report_);
+    if (account.is_healthy()) {
+      if (report_.account && report_.verdict == Verdict::passed)
+        put("<p>{}</p>", html_phrase(exercised_line(report_)));
+      return;
+    }
+    out_ += "<dl class=\"explanation\" id=\"health\">";
+    if (!account.at_end.empty()) {
+      put("<dt>{}</dt><dd>", html_phrase(Phrase("At the end")));
+      for (const auto& line : end_state_lines(account.at_end))
+        put("<div>{}</div>", html_phrase(as_sentence(line)));
+      out_ += "</dd>";
+    }
+    if (!account.troubles.empty()) {
+      put(R"(<dt>{}</dt><dd><ul class="cited">)", html_phrase(Phrase("Repeated trouble")));
+      for (const auto& trouble : account.troubles | std::views::take(most_troubles))
+        cited(trouble.first, html_phrase(trouble_amount(trouble)));
+      out_ += "</ul>";
+      more(account.troubles.size(), most_troubles);
+      out_ += "</dd>";
+    }
+    out_ += "</dl>\n";
+  }
+
   void explanation(const HarmExplanation& told) {
-    put(R"(<dl class="explanation"><dt class="{}">{}</dt><dd>{}</dd><dt>{}</dt><dd>{}</dd>)",
+    put(R"(<dl class="explanation"><dt class="{}">{}</dt><dd>{}</dd><dt>{}</dt><dd>{})",
         told.harm == HarmKind::loss ? "is-lost" : "is-harmed", html_phrase(told.title),
         html_phrase(told.what), html_phrase(Phrase("Why")), html_phrase(told.why));
+    if (const auto chain = account_of(report_).chain_of(told.harm); !chain.empty()) {
+      out_ += "<ol class=\"cited\">\n";
+      for (const auto& event : chain)
+        cited(
+            event, seconds_text(Instant(Duration(event.at_ns))),
+            event.count > 1 ? html_remark(Phrase("(and {} more)", grouped(event.count - 1))) : "");
+      out_ += "</ol>";
+    }
+    out_ += "</dd>";
     if (!told.action.empty())
       put("<dt>{}</dt><dd>{}</dd>", html_phrase(Phrase("What to do")), html_phrase(told.action));
     out_ += "</dl>\n";
@@ -167,6 +211,7 @@ class Page {
     if (report_.changed_from)
       put(R"(<p id="changed"><b>{}</b></p>)", html_phrase(change_text(report_)));
     for (const auto& each : explanations_of(report_, clauses_)) explanation(each);
+    health();
     for (const auto& line : covers_lines(report_.covers))
       put(R"(<p class="covers">{}</p>)", html_phrase(line));
     if (!report_.about.empty()) put("<p>{}</p>", html_phrase(Phrase::translatable(report_.about)));

@@ -43,6 +43,8 @@ svg.timeline { display:block; width:100%; min-width:760px; height:auto; font:11p
 .timeline .name { text-anchor:end; font-size:12px; font-weight:600; } .timeline .note { fill:var(--soft); }
 .grid { stroke:var(--line); } .world { stroke:var(--soft); stroke-dasharray:2 4; }
 .strike { stroke:var(--warn); stroke-dasharray:3 3; opacity:.75; } .strike.proof { stroke:var(--bad); }
+.metric { fill:var(--activity); stroke:var(--accent); stroke-width:1; } .metric.health { fill:var(--h1); stroke:var(--warn); }
+.cited { list-style:none; margin:.3rem 0 0; padding:0; } .cited .who { font-weight:600; }
 .activity { fill:var(--activity); } .up { fill:var(--up); } .paused { fill:url(#hatch); }
 .paused-ground { fill:var(--paper); } .paused-stripe { fill:var(--warn); }
 .down { fill:var(--paper); stroke:var(--bad); stroke-width:1.5; stroke-dasharray:3 2; }

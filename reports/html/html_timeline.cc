@@ -21,6 +21,7 @@ constexpr std::int64_t activity_height = 14;
 constexpr std::int64_t bar_height = 8;
 constexpr std::int64_t lane_height = 54;
 constexpr std::int64_t subject_height = 24;
+constexpr std::int64_t metric_height = 38;
 constexpr std::size_t name_characters = 25;  // as many as fit there
 constexpr std::int64_t mark_radius = 8;
 constexpr std::int64_t mark_gap = 18;  // between the middles of neighbouring marks
@@ -50,8 +51,9 @@ class Drawing {
                              [](const Mark& mark) { return mark.lane < 0; });
     const auto lanes = std::ssize(timeline_.nodes) + (has_world_ ? 1 : 0);
     subjects_top_ = axis_height + lanes * lane_height + 8;
-    height_ = subjects_top_ + std::ssize(timeline_.subjects) * subject_height +
-              (timeline_.subjects_left_out > 0 ? 20 : 4);
+    metrics_top_ = subjects_top_ + std::ssize(timeline_.subjects) * subject_height +
+                   (timeline_.subjects_left_out > 0 ? 20 : 4);
+    height_ = metrics_top_ + std::ssize(timeline_.metrics) * metric_height;
     put(R"(<svg class="timeline" viewBox="0 0 {} {}" role="img" aria-labelledby="timeline-title timeline-desc">)",
         width, height_);
     put(R"(<title id="timeline-title">Timeline of the run</title>)");
@@ -63,6 +65,7 @@ class Drawing {
     for (std::size_t index = 0; index < timeline_.nodes.size(); ++index) node(index);
     for (std::size_t index = 0; index < timeline_.subjects.size(); ++index) subject(index);
     left_out();
+    for (std::size_t index = 0; index < timeline_.metrics.size(); ++index) metric(index);
     out_ += "</svg>\n";
     return std::move(out_);
   }
@@ -240,6 +243,23 @@ class Drawing {
     }
   }
 
+  // A step chart from zero to the highest value.
+  void metric(std::size_t index) {
+    constexpr std::int64_t chart_height = 20;
+    const auto& series = timeline_.metrics[index];
+    const auto base = metrics_top_ + static_cast<std::int64_t>(index + 1) * metric_height - 4;
+    const auto highest = std::max<std::int64_t>(1, std::ranges::max(series.values));
+    auto path = format("M{} {}", left, base);
+    for (const auto ms : series.at_ms)
+      path += format("H{}V{}", x_of(Instant(ms * 1ms)),
+                     base - (series.value_at(ms) * chart_height + highest - 1) / highest);
+    name(format("0 to {}", grouped(highest)), base - 5);
+    put(R"(<path class="metric{}" d="{}H{}V{}z"><title>{}</title></path>)",
+        series.shows_health ? " health" : "", path, width - right, base, html_escaped(series.help));
+    put(R"(<text class="note" x="{}" y="{}">{}</text>)", left + 3, base - chart_height - 3,
+        html_escaped(series.name));
+  }
+
   // States that begin alike ("leader 2, epoch 5" and "leader 2, epoch 6") share a colour.
   std::size_t hue_of(std::string_view state) {
     return hue_of_.emplace(std::string(state.substr(0, state.find(','))), hue_of_.size() % hues)
@@ -249,12 +269,14 @@ class Drawing {
   void left_out() {
     if (timeline_.subjects_left_out == 0) return;
     put(R"(<text class="note" x="{}" y="{}">…and {} more, see trace.jsonl</text>)", left,
-        height_ - 6, counted(static_cast<std::int64_t>(timeline_.subjects_left_out), "subject"));
+        metrics_top_ - 6,
+        counted(static_cast<std::int64_t>(timeline_.subjects_left_out), "subject"));
   }
 
   const Timeline& timeline_;
   bool has_world_ = false;
   std::int64_t subjects_top_ = 0;
+  std::int64_t metrics_top_ = 0;
   std::int64_t height_ = 0;
   std::map<std::string, std::size_t, std::less<>> hue_of_;
   std::string out_;

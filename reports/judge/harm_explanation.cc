@@ -4,6 +4,7 @@
 #include <map>
 #include <span>
 
+#include "reports/account_text.h"
 #include "reports/clause_name.h"
 #include "reports/judge/causes.h"
 #include "reports/judge/main_harms.h"
@@ -148,17 +149,24 @@ void explain_violation(const Violation& violation, const ClauseTexts& clauses, b
   if (has_other_harm) told.why += Phrase(" The harm below may be its cause.");
 }
 
+/// That a harm needs all faults of its run tells their author nothing.
+bool only_repeats_faults(const Diagnosis& tested, const RunReport& report) {
+  return tested.cause.text().starts_with("it needs th") && tested.workloads.empty() &&
+         tested.faults.size() >= report.faults.size();
+}
+
 void add_experiments(const RunReport& report, const MainHarm& harm, HarmExplanation& told) {
   const auto tested = std::ranges::find(report.experiments, harm.kind, &Diagnosis::harm);
   const bool is_known = harm.dead_link != nullptr ? !harm.dead_link->allowed_by.empty()
                                                   : is_traced(harm.findings.front());
   Phrase more;
   if (tested != report.experiments.end() && tested->evidence == CauseEvidence::tested) {
-    more = Phrase("Tested in {}: {}", counted(tested->runs, "run"), tested->cause);
+    if (!only_repeats_faults(*tested, report))
+      more = Phrase("Tested in {}: {}", counted(tested->runs, "run"), tested->cause);
   } else if (!is_known && tested != report.experiments.end()) {
     more = Phrase("The cause is still unknown after {}: {}", counted(tested->runs, "run"),
                   tested->cause);
-  } else if (!is_known) {
+  } else if (!is_known && account_of(report).chain_of(harm.kind).empty()) {
     more = Phrase("No experiment has tested the cause.");
   }
   if (!more.empty()) told.why += (told.why.empty() ? "" : " ") + more;
@@ -232,7 +240,10 @@ VerdictLine verdict_line(const RunReport& report) {
   if (report.verdict != Verdict::passed)
     return {word, report.doubts.empty() ? report.stop : report.doubts.front()};
   const auto outcome = outcome_of(report);
-  if (outcome.empty()) return {word, ""};
+  if (outcome.empty()) {
+    const auto warning = health_warning(report);
+    return {word, warning.empty() ? warning : Phrase("no check failed, but {}", warning)};
+  }
   const bool has_dead_link = std::ranges::any_of(report.links, &LinkStatus::is_dead);
   const auto harm = has_dead_link ? Harm::outage : outcome.front().harm;
   const Phrase because = has_dead_link ? Phrase("the scenario has allow-dead-links")

@@ -1,6 +1,7 @@
 // The findings of one run or of many, added up and put into words.
 #include <algorithm>
 
+#include "reports/account_text.h"
 #include "reports/judge/findings.h"
 #include "reports/judge/judge.h"
 #include "reports/outcome.h"
@@ -133,7 +134,10 @@ std::string harm_headline(const RunReport& report) {
 
 std::string headline_of(const RunReport& report) {
   if (auto harm = harm_headline(report); !harm.empty()) return harm;
-  if (report.verdict == Verdict::passed) return "PASSED";
+  if (report.verdict == Verdict::passed) {
+    const auto warning = health_warning(report);
+    return warning.empty() ? "PASSED" : format("PASSED, but {}", warning);
+  }
   const bool has_violation = report.verdict == Verdict::violated && !report.violations.empty();
   const auto harms = harms_beside_doubt(report);
   return format("{}: {}{}{}", upper_case(name_of(report.verdict)),

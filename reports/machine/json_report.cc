@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "reports/account_text.h"
 #include "reports/judge/causes.h"
 #include "reports/judge/harm_explanation.h"
 #include "reports/locales/phrase_json.h"
@@ -193,6 +194,7 @@ Json report_json(const RunReport& report) {
     out["causes"].push_back(parsed_json<Json>(to_json(DescribedView(cause))));
   for (const auto& each : explanations_of(report))
     out["explanations"].push_back(parsed_json<Json>(to_json(DescribedView(each))));
+  if (report.account) out["account"] = parsed_json<Json>(to_json(DescribedView(*report.account)));
   if (!report.pipeline.parts.empty())
     out["pipeline"] = parsed_json<Json>(to_json(DescribedView(report.pipeline)));
   for (const auto& program : report.programs)
@@ -220,6 +222,8 @@ std::string stored_json_report(const RunReport& report) {
     if (!phrase.pattern().empty() && stored.insert(phrase).second)
       out["phrases"].push_back(phrase_json(phrase));
   });
+  for (const auto& series : account_of(report).series)
+    out["series"].push_back(parsed_json<Json>(to_json(DescribedView(series))));
   return printed_json(out, 2) + "\n";
 }
 

@@ -37,6 +37,10 @@ constexpr std::string_view result_schema = R"json({
                      "cure": {"type": "array", "description": "assignments for --set that end the harm"}}}},
     "explanations": {"type": "array", "description": "for each harm, the worst first: what happened, why, and what to do", "items": {
       "type": "object", "required": ["harm", "title", "what", "why", "action"]}},
+    "account": {"type": "object", "required": ["at_end", "troubles", "exercised", "chains"],
+      "description": "what is unhealthy at the end, the trouble that repeats, and the events that led to each harm; see docs/metrics.md"},
+    "series": {"type": "array", "items": {"type": "object", "required": ["name", "labels", "at_ms", "values"]},
+      "description": "only in the stored file: each change of each metric"},
     "links": {"type": "array", "description": "the final state of each client, connector, application and replica", "items": {
       "type": "object", "required": ["link", "state", "error", "dead"],
       "properties": {

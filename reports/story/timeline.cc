@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "reports/account_text.h"
 #include "reports/story/interest.h"
 #include "reports/story/older_texts.h"
 
@@ -188,6 +189,12 @@ Timeline lay_out(const RunReport& report, const std::vector<Moment>& story,
   if (!report.facts.empty()) timeline.end = std::max(timeline.end, report.facts.back().at);
   lay_out_nodes(report, timeline);
   lay_out_subjects(report, timeline, subject_limit, ends_with_node);
+  timeline.metrics = totals_of(account_of(report).series);
+  // The lanes of the nodes show `up` already.
+  std::erase_if(timeline.metrics, [](const Series& each) {
+    return each.name == "up" || std::ranges::count(each.values, 0) == std::ssize(each.values);
+  });
+  std::ranges::stable_sort(timeline.metrics, std::greater(), &Series::shows_health);
   for (const auto& moment : story) {
     const auto lane =
         std::find_if(timeline.nodes.begin(), timeline.nodes.end(),

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "reports/account.h"
 #include "reports/run_report.h"
 #include "reports/story/story.h"
 
@@ -57,6 +58,8 @@ struct Timeline {
   std::vector<SubjectLane> subjects;
   std::size_t subjects_left_out = 0;
   std::vector<Mark> marks;
+  std::vector<Series>
+      metrics;  // totals that are not always zero; those that show health come first
 };
 
 /// The slice of a run of that length in which `at` lies.

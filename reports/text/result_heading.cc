@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
+#include "reports/account_text.h"
 #include "reports/judge/harm_explanation.h"
 #include "reports/outcome.h"
 #include "reports/plain_text.h"
@@ -16,7 +18,8 @@ namespace {
 
 Colour colour_of(const RunReport& report) {
   if (report.verdict == Verdict::unknown || has_passed_with_harm(report)) return Colour::yellow;
-  return report.verdict == Verdict::passed ? Colour::green : Colour::red;
+  if (report.verdict != Verdict::passed) return Colour::red;
+  return health_warning(report).empty() ? Colour::green : Colour::yellow;
 }
 
 std::string allowance_text(const RunReport& report) {
@@ -43,6 +46,51 @@ std::string title_lines(const RunReport& report, const TextOptions& options, Hea
       wrapped(std::string(length_of(first), 'x') + (rest.empty() ? "" : " " + rest), columns, "  ");
   return format("{}{}{}\n", painted(colour_of(report), word, options), first.substr(word.size()),
                 whole.substr(length_of(first)));
+}
+
+/// The start of an event's sentence says most, so this cuts its end. `tail` always stays.
+std::string event_paragraph(std::string_view label, std::string_view sentence,
+                            std::string_view tail, std::size_t columns, std::size_t lines) {
+  const auto whole = readable(sentence);
+  for (auto room = std::min(length_of(whole), lines * columns);; room -= 4) {
+    auto text = hanging_paragraph(label, clipped(whole, room) + std::string(tail), columns, 100);
+    if (room < 20 || std::cmp_less_equal(std::ranges::count(text, '\n'), lines)) return text;
+  }
+}
+
+std::string chain_lines(std::span<const CitedEvent> chain, std::string_view first,
+                        const TextOptions& options, std::size_t lines) {
+  std::string text;
+  for (const auto& event : chain) {
+    const auto label = format("{}{:>8}  ", std::exchange(first, "         "),
+                              seconds_text(Instant(Duration(event.at_ns))));
+    const auto more = event.count > 1 ? format(" (and {} more)", grouped(event.count - 1)) : "";
+    text += event_paragraph(label, event_text(event), more, options.columns, lines);
+  }
+  return text;
+}
+
+/// Prints the first `most` entries of each part, without the trouble that `chain` has shown.
+std::string health_lines(const Account& account, std::span<const CitedEvent> chain,
+                         const TextOptions& options, std::size_t most, std::size_t lines) {
+  std::string text;
+  const auto add = [&](std::string label, const std::vector<Phrase>& entries) {
+    for (std::size_t at = 0; at < std::min(entries.size(), most); ++at) {
+      const auto left = entries.size() - at - 1;
+      text += event_paragraph(label, as_sentence(entries[at]),
+                              at + 1 == most && left > 0 ? format(" …and {} more", left) : "",
+                              options.columns, lines);
+      label.assign(label.size(), ' ');
+    }
+  };
+  add("  At the end: ", end_state_lines(account.at_end));
+  std::vector<Phrase> troubles;
+  for (const auto& trouble : account.troubles) {
+    if (std::ranges::count(chain, trouble.first.id, &CitedEvent::id) == 0)
+      troubles.push_back(trouble_line(trouble));
+  }
+  add("  Repeated trouble: ", troubles);
+  return text;
 }
 
 }  // namespace
@@ -73,15 +121,27 @@ std::string result_heading(const RunReport& report, const TextOptions& options, 
   };
   add("  ", change_text(report));
   const auto explanations = explanations_of(report, options.clauses);
+  const auto& account = account_of(report);
+  const std::size_t lines_of_event = options.is_full ? 4 : room.lines_of_sentence > 4 ? 2 : 1;
+  std::span<const CitedEvent> shown;
   for (std::size_t at = 0; at < explanations.size(); ++at) {
     const auto& each = explanations[at];
     if (at > 0) lines = room.lines_of_sentence;
     add("  ", format("{}: {}", each.title, each.what));
     if (at >= room.explained_harms) continue;
     add("    Why: ", each.why);
+    if (at == 0 || options.is_full) {
+      shown = account.chain_of(each.harm);
+      text +=
+          chain_lines(shown, each.why.empty() ? "    Why: " : "         ", options, lines_of_event);
+    }
     add("    Fix: ", each.action);
   }
   add("  ", allowance_text(report));
+  text += options.is_full        ? health_lines(account, {}, options, 20, lines_of_event)
+          : explanations.empty() ? health_lines(account, {}, options, 3, 3)
+                                 : health_lines(account, shown, options, 1, lines_of_event);
+  if (report.verdict == Verdict::passed && explanations.empty()) add("  ", exercised_line(report));
   const auto width = std::max<std::size_t>(options.columns, 40) - 2;
   for (const auto& line : covers_lines(report.covers, options.is_full        ? SIZE_MAX
                                                       : explanations.empty() ? 2 * width - 10

@@ -22,6 +22,7 @@ namespace logquake::scenario {
 
 class DatabaseRuntime;
 class DatabaseTrial;
+class Monitors;
 class Platform;
 class ServerRuntime;
 struct PlannedConnectors;
@@ -83,6 +84,7 @@ struct System {
 
   // Each may be null.
   std::vector<sim::FactShape> (*facts)() = nullptr;
+  void (*monitors)(sim::Trace& trace, const KafkaPlan& plan, Monitors& all) = nullptr;
   void (*threads)(report::Threads& all) = nullptr;
   std::string (*views)() = nullptr;
   std::optional<sim::MessageTitle> (*title_of)(const sim::Payload& message) = nullptr;

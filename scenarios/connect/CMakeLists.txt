@@ -52,6 +52,7 @@ logquake_library(connect_system
     remedies.cc
     system.cc
     validate/topic_forecast.cc
+    views/connect_monitor.cc
     views/applied_configs.cc
     views/captured_changes.cc
     views/carried_value.cc

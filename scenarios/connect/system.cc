@@ -22,6 +22,7 @@
 #include "scenarios/connect/plan/connect_reader.h"
 #include "scenarios/connect/postgres_excuses.h"
 #include "scenarios/connect/remedies.h"
+#include "scenarios/connect/views/connect_monitor.h"
 #include "scenarios/connect/workloads/command_workload.h"
 
 namespace logquake::scenario {
@@ -162,6 +163,8 @@ System connect_system() {
           .yield_sites = list_of(connect::connect_yield_sites),
           .facts = sim::shapes_of<connect::ConnectFacts, connect::WorkerGroupFacts,
                                   connect::JdbcFacts, connect::CdcFacts, connect::WalFacts>,
+          .monitors = [](sim::Trace&, const KafkaPlan&,
+                         Monitors& all) { all.push_back(connect_monitor()); },
           .title_of = connect::title_of,
           .remedies = remedies::of_connect,
           .explanation = connect_explanation};

@@ -21,6 +21,7 @@ logquake_library(database_system
     plan/replica_reader.cc
     system.cc
     validate/load_rehearsal.cc
+    views/database_monitor.cc
     views/logged_changes.cc
     views/postgres_state.cc
     views/replica_lag.cc

@@ -15,6 +15,7 @@
 #include "scenarios/database/plan/database_part.h"
 #include "scenarios/database/plan/database_reader.h"
 #include "scenarios/database/plan/replica_reader.h"
+#include "scenarios/database/views/database_monitor.h"
 #include "scenarios/database/views/observed_database.h"
 #include "scenarios/database/workloads/sql_workload.h"
 #include "scenarios/database/world/database_world.h"
@@ -126,6 +127,8 @@ System database_system() {
           .yield_sites = list_of(database::database_yield_sites),
           .facts = sim::shapes_of<database::DatabaseFacts, database::ReplicaFacts,
                                   sim::FactList<ledger::RealDatabaseOpened>>,
+          .monitors = [](sim::Trace& trace, const KafkaPlan& plan,
+                         Monitors& all) { all.push_back(database_monitor(trace, plan)); },
           .title_of = database::title_of,
           .remedies = database_remedies,
           .store_world = make_store_world<DatabaseWorld>};

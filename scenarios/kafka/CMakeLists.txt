@@ -64,6 +64,9 @@ logquake_library(kafka_system
     remedies.cc
     system.cc
     validate/cluster_rehearsal.cc
+    views/broker_monitor.cc
+    views/producer_monitor.cc
+    views/group_monitor.cc
     views/clean_history.cc
     views/client_troubles.cc
     views/cluster_view.cc

@@ -43,9 +43,13 @@
 #include "scenarios/kafka/plan/broker_reader.h"
 #include "scenarios/kafka/plan/cluster_reader.h"
 #include "scenarios/kafka/remedies.h"
+#include "scenarios/kafka/views/broker_monitor.h"
+#include "scenarios/kafka/views/group_monitor.h"
+#include "scenarios/kafka/views/producer_monitor.h"
 #include "scenarios/kafka/workloads/consume_workload.h"
 #include "scenarios/kafka/workloads/produce_workload.h"
 #include "scenarios/zookeeper/excuses.h"
+#include "scenarios/zookeeper/views/ensemble_monitor.h"
 
 namespace logquake::scenario {
 namespace {
@@ -235,6 +239,13 @@ System kafka_system() {
                               ReplicationFacts, RequestFaultFacts, StorageFacts, TopicFacts,
                               kraft::KraftFacts, TransactionFacts, client::TransactionFacts,
                               client::ClientFacts, ConsumerGroupFacts, client::MemberFacts>,
+      .monitors =
+          [](sim::Trace& trace, const KafkaPlan& plan, Monitors& all) {
+            all.push_back(broker_monitor(trace, plan.cluster));
+            all.push_back(producer_monitor());
+            all.push_back(group_monitor(trace));
+            all.push_back(ensemble_monitor());
+          },
       .title_of = title_of_kafka_message,
       .remedies = remedies::of_kafka,
       .explanation = kafka_explanation};

@@ -208,6 +208,12 @@ std::shared_ptr<StateView> PlatformSetup::watch_state(sim::Simulation& simulatio
   return watch_platform_state(simulation, plan(), pipeline()->internal_topics);
 }
 
+void PlatformSetup::add_monitors(sim::Simulation& simulation, Monitors& monitors) const {
+  for (const auto& system : *systems_) {
+    if (system.monitors != nullptr) system.monitors(simulation.trace(), plan(), monitors);
+  }
+}
+
 std::unique_ptr<World> PlatformSetup::build(sim::Simulation& simulation) const {
   shared_->databases = std::make_shared<DatabaseTrial>();
   for (const auto& [name, nodes] : plan().zones) simulation.injector().add_zone(name, nodes);

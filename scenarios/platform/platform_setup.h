@@ -31,6 +31,7 @@ class PlatformSetup : public Setup, public SteppedSetup {
   std::set<std::string> scopes() const override;
   FaultTargets targets() const override;
   report::PipelineView pipeline_view(const Value& document) const override;
+  void add_monitors(sim::Simulation& simulation, Monitors& monitors) const override;
   std::vector<Door> doors() const override;
   std::unique_ptr<World> build(sim::Simulation& simulation) const override;
 

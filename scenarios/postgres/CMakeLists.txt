@@ -14,6 +14,7 @@ logquake_library(postgres_system
     server_remedies.cc
     support.cc
     system.cc
+    views/postgres_monitor.cc
     views/server_health.cc
     workloads/slot_reader.cc
     world/postgres_world.cc

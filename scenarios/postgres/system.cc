@@ -11,6 +11,7 @@
 #include "scenarios/postgres/checkers/server_check.h"
 #include "scenarios/postgres/server_remedies.h"
 #include "scenarios/postgres/support.h"
+#include "scenarios/postgres/views/postgres_monitor.h"
 #include "scenarios/postgres/workloads/slot_reader.h"
 #include "scenarios/postgres/world/postgres_world.h"
 #include "sim/base/phrase.h"
@@ -141,6 +142,8 @@ System postgres_system() {
           .excuses = list_of(excuses::of_postgres),
           .defects = list_of(postgres::postgres_defects),
           .facts = sim::shapes_of<postgres::PostgresFacts>,
+          .monitors = [](sim::Trace&, const KafkaPlan&,
+                         Monitors& all) { all.push_back(postgres_monitor()); },
           .title_of = postgres::title_of,
           .remedies = postgres_remedies,
           .explanation = postgres_server_explanation,

@@ -12,6 +12,7 @@ logquake_library(program_traffic
     program_attacks.cc
     retriable_faults.cc
     system.cc
+    views/traffic_monitor.cc
     views/activity.cc
     views/committed_logs.cc
     views/consumer_lag.cc

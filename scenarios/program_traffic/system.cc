@@ -15,6 +15,7 @@
 #include "scenarios/program_traffic/excuses.h"
 #include "scenarios/program_traffic/program_attacks.h"
 #include "scenarios/program_traffic/retriable_faults.h"
+#include "scenarios/program_traffic/views/traffic_monitor.h"
 #include "scenarios/program_traffic/wire/observer.h"
 #include "scenarios/program_traffic/world/traffic_world.h"
 #include "scenarios/user_programs/system.h"
@@ -208,6 +209,8 @@ System program_traffic_system() {
           .excuses = list_of(excuses::of_programs),
           .causes = list_of(causes::of_programs),
           .facts = sim::shapes_of<ProgramTrafficFacts>,
+          .monitors = [](sim::Trace&, const KafkaPlan&,
+                         Monitors& all) { all.push_back(traffic_monitor()); },
           .threads = follow_fetches,
           .code_change = traffic::code_change_for};
 }

@@ -12,6 +12,7 @@ logquake_library(services_system
     plan/statement_trial.cc
     services_subsystem.cc
     system.cc
+    views/service_monitor.cc
     views/handled_records.cc
     workloads/visitors.cc
     world/apps_world.cc

@@ -9,6 +9,7 @@
 #include "scenarios/services/excuses.h"
 #include "scenarios/services/facts.h"
 #include "scenarios/services/services_subsystem.h"
+#include "scenarios/services/views/service_monitor.h"
 
 namespace logquake::scenario {
 namespace {
@@ -212,6 +213,8 @@ System services_system(const NamedHandlers& handlers) {
           .defects = list_of(scheduling::scheduling_defects, services::service_defects),
           .facts =
               sim::shapes_of<scheduling::SchedulingFacts, services::ServiceFacts, ServiceLoadFacts>,
+          .monitors = [](sim::Trace&, const KafkaPlan&,
+                         Monitors& all) { all.push_back(service_monitor()); },
           .threads = [](report::Threads& all) { add_threads(all, threads_in(service_threads)); },
           .remedies = service_remedies,
           .explanation = service_explanation};

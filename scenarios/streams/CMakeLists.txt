@@ -13,6 +13,7 @@ logquake_library(streams_system
     plan/streams_plan.cc
     streams_subsystem.cc
     system.cc
+    views/streams_monitor.cc
     views/committed_work.cc
     views/task_lives.cc
     workloads/records_workload.cc

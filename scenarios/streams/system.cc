@@ -6,6 +6,7 @@
 #include "scenarios/kafka/remedies.h"
 #include "scenarios/streams/excuses.h"
 #include "scenarios/streams/streams_subsystem.h"
+#include "scenarios/streams/views/streams_monitor.h"
 
 namespace logquake::scenario {
 namespace {
@@ -122,6 +123,8 @@ System streams_system(const NamedTopologies& topologies) {
           .causes = list_of(causes::of_streams),
           .defects = list_of(streams::streams_defects),
           .facts = sim::shapes_of<streams::StreamsFacts>,
+          .monitors = [](sim::Trace&, const KafkaPlan&,
+                         Monitors& all) { all.push_back(streams_monitor()); },
           .remedies = streams_remedies,
           .explanation = streams_explanation};
 }

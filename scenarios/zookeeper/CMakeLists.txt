@@ -1,6 +1,7 @@
 add_library(logquake_zookeeper_system
   checkers/answers.cc
   checkers/asked_for.cc
+  views/ensemble_monitor.cc
   views/client_view.cc
   checkers/committed.cc
   checkers/deadlines.cc

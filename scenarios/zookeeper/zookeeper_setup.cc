@@ -5,6 +5,7 @@
 
 #include "scenarios/zookeeper/attacks.h"
 #include "scenarios/zookeeper/plan/ensemble_reader.h"
+#include "scenarios/zookeeper/views/ensemble_monitor.h"
 #include "scenarios/zookeeper/wire/zookeeper_door.h"
 #include "scenarios/zookeeper/world/zookeeper_world.h"
 #include "sim/base/format.h"
@@ -125,6 +126,10 @@ std::vector<Door> ZookeeperSetup::doors() const {
   for (const auto& member : plan_.ensemble.members)
     doors.push_back(zookeeper_door({member.node, plan_.settings.client_port}));
   return doors;
+}
+
+void ZookeeperSetup::add_monitors(sim::Simulation& /*simulation*/, Monitors& monitors) const {
+  monitors.push_back(ensemble_monitor());
 }
 
 std::unique_ptr<World> ZookeeperSetup::build(sim::Simulation& simulation) const {

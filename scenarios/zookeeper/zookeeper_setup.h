@@ -20,6 +20,7 @@ class ZookeeperSetup : public Setup {
   std::optional<CheckerFactory> checker(const std::string& name, TableReader& parameters) override;
   std::vector<CheckerFactory> checkers() const override;
   FaultTargets targets() const override;
+  void add_monitors(sim::Simulation& simulation, Monitors& monitors) const override;
   std::vector<Door> doors() const override;
   std::unique_ptr<World> build(sim::Simulation& simulation) const override;
 

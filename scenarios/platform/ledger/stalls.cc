@@ -139,6 +139,8 @@ class Stalls {
                report::rounded_text(duration_of(stall)),
                report::rounded_text(stall.from.time_since_epoch())),
         cause);
+    auto& parts = all_.back().what.stall.emplace(stall, timing.evidence.links).parts;
+    parts.insert(parts.end(), {timing.from, timing.to});
     all_.back().is_unexplained = !has_cause && stall.to >= sources_.end;
     if (report::is_table_end(timing.from) && sources_.explain_table)
       sources_.explain_table(all_.back());
