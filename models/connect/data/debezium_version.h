@@ -27,7 +27,7 @@ std::optional<DebeziumVersion> parse_debezium_version(std::string text);
 
 /// A setting that needs Debezium 3, in a connector that states no version; else empty.
 std::string debezium_3_setting(const Properties& connector);
-/// A setting that the newest Debezium no longer has; else empty.
+/// Returns a setting that the newest Debezium lacks, or an empty text.
 std::string outdated_setting(const Properties& connector);
 /// The version that the connector states, or the newest if it needs Debezium 3; else empty.
 std::string implied_debezium(const Properties& connector);

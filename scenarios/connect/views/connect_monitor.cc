@@ -146,7 +146,7 @@ class ConnectMonitor final : public Monitor {
     }
   }
 
-  /// A row that was changed several times counts from its last change.
+  /// The age of a row counts from its latest change.
   void on_read(const sim::TraceEvent& event, const connect::RecordRead& record) {
     const auto key = hash64(record.key, hash64(record.table));
     const auto* changed = changed_at_.find(key);
