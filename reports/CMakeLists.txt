@@ -18,6 +18,7 @@ add_library(logquake_reports
   text/brief_report.cc
   text/result_heading.cc
   secrets/hidden_passwords.cc
+  html/html_banner.cc
   html/html_chain.cc
   html/html_clauses.cc
   locales/html_phrase.cc

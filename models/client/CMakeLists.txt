@@ -16,6 +16,7 @@ add_library(logquake_client
   consumer_rebalancing.cc
   consumer_reconciling.cc
   facts.cc
+  group_commits.cc
   group_membership.cc
   library_behaviour.cc
   metadata_cache.cc

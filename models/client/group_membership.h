@@ -96,6 +96,8 @@ class GroupMembership {
  private:
   enum class Phase : std::uint8_t { unjoined, joining, stable };
 
+  /// Whether the coordinator has moved or cannot be reached, so that the member must look for it.
+  static bool concerns_coordinator(ErrorCode error);
   void join_once();
   bool sync(BrokerConnection& connection, const JoinGroupResponse& joined);
   void on_join_error(ErrorCode error, const std::string& member_id);

@@ -9,11 +9,13 @@
 
 namespace logquake::report {
 
+/// Returns the attribute that leads the page's script from an element to a trace event.
+using RowMarks = std::function<std::string(sim::EventId)>;
+
 /// What is proved is marked, links that say the same of others are folded, and where nothing
-/// happened for long it says why. Empty where no fact was kept. `mark_of` gives an element's
-/// attribute that leads a script to a fact.
+/// happened for long it says why. Empty where no fact was kept.
 std::string chain_section(const RunReport& report, const Violation& violation,
-                          const std::function<std::string(sim::EventId)>& mark_of);
+                          const RowMarks& mark_of);
 
 /// " …and 3 more by 20.718s"; empty for none.
 std::string more_by(std::int64_t count, Instant until);

@@ -8,14 +8,13 @@
 #include <utility>
 #include <vector>
 
-#include "reports/account_text.h"
+#include "reports/html/html_banner.h"
 #include "reports/html/html_chain.h"
 #include "reports/html/html_clauses.h"
 #include "reports/html/html_pipeline.h"
 #include "reports/html/html_style.h"
 #include "reports/html/html_timeline.h"
 #include "reports/html/page_files.h"
-#include "reports/judge/harm_explanation.h"
 #include "reports/locales/html_phrase.h"
 #include "reports/outcome.h"
 #include "reports/plain_text.h"
@@ -66,7 +65,7 @@ class Page {
       out_ += lesson_section(*options_.lesson, options_.language, lesson_of_other());
       picture();
     }
-    banner();
+    out_ += banner_section(report_, clauses_, !options_.scenario.empty(), marks());
     if (options_.other) out_ += comparison_section(report_, *options_.other);
     if (options_.other && !options_.lesson) picture();
     violations();
@@ -137,114 +136,16 @@ class Page {
         is_whole_ ? page_style_file() : std::string_view());
   }
 
-  Phrase verdict() const {
-    if (!has_passed_with_harm(report_)) return Phrase::translatable(name_of(report_.verdict));
-    return Phrase("passed, with {}", title_of(outcome_of(report_).front().harm));
-  }
-
-  std::string_view tone() const {
-    if (has_passed_with_harm(report_)) return "tone-warn";
-    if (report_.verdict == Verdict::passed)
-      return health_warning(report_).empty() ? "tone-good" : "tone-warn";
-    return report_.verdict == Verdict::unknown ? "tone-warn" : "tone-bad";
-  }
-
-  void figure(const Phrase& name, const Phrase& value) {
-    put("<div><dt>{}</dt><dd>{}</dd></div>", html_phrase(name), html_phrase(value));
-  }
-
-  void cited(const CitedEvent& event, const std::string& when, const std::string& remark = {}) {
-    put(R"(<li{}><span class="when">{}</span> <span class="who">{}</span> <span class="said">{}{}</span></li>)",
-        row_mark(sim::EventId(event.id)), when, e(event.node), e(root_cause_line(event.sentence)),
-        remark);
-  }
-
-  void health() {
-    constexpr std::size_t most_troubles = 5;
-    const auto& account = account_of(report_);
-    if (account.is_healthy()) {
-      if (report_.account && report_.verdict == Verdict::passed)
-        put("<p>{}</p>", html_phrase(exercised_line(report_)));
-      return;
-    }
-    out_ += "<dl class=\"explanation\" id=\"health\">";
-    if (!account.at_end.empty()) {
-      put("<dt>{}</dt><dd>", html_phrase(Phrase("At the end")));
-      for (const auto& line : end_state_lines(account.at_end))
-        put("<div>{}</div>", html_phrase(as_sentence(line)));
-      out_ += "</dd>";
-    }
-    if (!account.troubles.empty()) {
-      put(R"(<dt>{}</dt><dd><ul class="cited">)", html_phrase(Phrase("Repeated trouble")));
-      for (const auto& trouble : account.troubles | std::views::take(most_troubles))
-        cited(trouble.first, html_phrase(trouble_amount(trouble)));
-      out_ += "</ul>";
-      more(account.troubles.size(), most_troubles);
-      out_ += "</dd>";
-    }
-    out_ += "</dl>\n";
-  }
-
-  void explanation(const HarmExplanation& told) {
-    put(R"(<dl class="explanation"><dt class="{}">{}</dt><dd>{}</dd><dt>{}</dt><dd>{})",
-        told.harm == HarmKind::loss ? "is-lost" : "is-harmed", html_phrase(told.title),
-        html_phrase(told.what), html_phrase(Phrase("Why")), html_phrase(told.why));
-    if (const auto chain = account_of(report_).chain_of(told.harm); !chain.empty()) {
-      out_ += "<ol class=\"cited\">\n";
-      for (const auto& event : chain)
-        cited(
-            event, seconds_text(Instant(Duration(event.at_ns))),
-            event.count > 1 ? html_remark(Phrase("(and {} more)", grouped(event.count - 1))) : "");
-      out_ += "</ol>";
-    }
-    out_ += "</dd>";
-    if (!told.action.empty())
-      put("<dt>{}</dt><dd>{}</dd>", html_phrase(Phrase("What to do")), html_phrase(told.action));
-    out_ += "</dl>\n";
-  }
-
-  void banner() {
-    put(R"(<header class="card banner {}">)", tone());
-    put(R"(<div class="verdict">{}</div><h1>{}</h1>)", html_phrase(verdict()), e(report_.scenario));
-    if (const auto [word, reason] = verdict_line(report_); !reason.empty())
-      put(R"(<p id="finding"><b>{}</b></p>)", html_phrase(as_sentence(reason)));
-    if (report_.changed_from)
-      put(R"(<p id="changed"><b>{}</b></p>)", html_phrase(change_text(report_)));
-    for (const auto& each : explanations_of(report_, clauses_)) explanation(each);
-    health();
-    for (const auto& line : covers_lines(report_.covers))
-      put(R"(<p class="covers">{}</p>)", html_phrase(line));
-    if (!report_.about.empty()) put("<p>{}</p>", html_phrase(Phrase::translatable(report_.about)));
-    out_ += "<dl class=\"figures\">\n";
-    figure(Phrase("seed"), format("{}", report_.seed));
-    figure(Phrase("simulated time"), rounded_text(report_.simulated));
-    figure(Phrase("real time"), rounded_text(report_.wall));
-    figure(Phrase("events"), grouped(report_.events));
-    if (!was_cut_off(report_)) {
-      figure(Phrase("nodes"), format("{}", report_.nodes.size()));
-      figure(Phrase("faults"), format("{}", report_.faults.size()));
-    }
-    figure(Phrase("strategy"), report_.strategy);
-    for (const auto& defect : report_.defects) figure(Phrase("injected bug"), defect);
-    for (const auto& setting : report_.settings) figure(Phrase("randomized setting"), setting);
-    for (const auto& [what, count] : report_.counts)
-      figure(Phrase::translatable(what), grouped(count));
-    put(R"(<div><dt>{}</dt><dd class="mono">{}</dd></div>)", html_phrase(Phrase("fingerprint")),
-        hex(report_.fingerprint));
-    out_ += "</dl>\n";
-    put(R"(<code class="again" title="reproduces this run">{}</code>)", e(report_.replay_command));
-    if (!options_.scenario.empty())
-      put(R"(<p class="soft"><a href="#scenario">{}</a></p>)",
-          html_phrase(Phrase("Scenario and settings")));
-    out_ += "</header>\n";
-  }
-
   /// For the script: which row of its data the element tells of.
   std::string row_mark(sim::EventId fact) const {
     const auto& rows = data_.facts;
     const auto at = std::lower_bound(rows.begin(), rows.end(), fact);
     if (at == rows.end() || *at != fact) return {};
     return format(R"( data-fact="{}")", at - rows.begin());
+  }
+
+  RowMarks marks() const {
+    return [this](sim::EventId fact) { return row_mark(fact); };
   }
 
   void section(std::string_view id, const Phrase& title) {
@@ -308,7 +209,7 @@ class Page {
     const auto shown = std::min(kinds.size(), violation_limit);
     for (std::size_t kind = 0; kind < shown; ++kind)
       violation(kinds[kind].first, kinds[kind].second);
-    more(kinds.size(), shown);
+    out_ += more_in_result(kinds.size(), shown);
   }
 
   void violation(std::size_t index, std::int64_t times) {
@@ -321,14 +222,8 @@ class Page {
     if (!violation.detail.empty()) {
       put("<pre class=\"drawing\">{}</pre>", html_escaped_lines(violation.detail));
     }
-    out_ += chain_section(report_, violation, [this](sim::EventId fact) { return row_mark(fact); });
+    out_ += chain_section(report_, violation, marks());
     out_ += "</article>\n";
-  }
-
-  void more(std::size_t all, std::size_t shown) {
-    if (all > shown)
-      put(R"(<p class="soft">{}</p>)",
-          html_phrase(Phrase("…and {} more in result.json", all - shown)));
   }
 
   void item(std::string_view sign_class, std::string_view sign, const std::string& text) {
@@ -365,7 +260,7 @@ class Page {
     for (std::size_t index = 0; index < shown; ++index)
       item(is_odd ? "odd" : "soft", is_odd ? "?" : "·", html_phrase(lines[index]));
     out_ += "</ul>\n";
-    more(lines.size(), shown);
+    out_ += more_in_result(lines.size(), shown);
   }
 
   void promises() {
@@ -395,7 +290,7 @@ class Page {
                   html_phrase(anomaly.message), times));
     }
     out_ += "</ul>\n";
-    more(report_.anomalies.size(), shown);
+    out_ += more_in_result(report_.anomalies.size(), shown);
   }
 
   void faults() {
@@ -411,7 +306,7 @@ class Page {
           html_phrase(fault.when));
     }
     out_ += "</tbody></table></div>\n";
-    more(report_.faults.size(), shown);
+    out_ += more_in_result(report_.faults.size(), shown);
   }
 
   // The ends of the run and all that the story and the causes speak of.
