@@ -141,6 +141,7 @@ endif()
 logquake_test(engine
   SOURCES
     account/account_test.cc
+    account/harm_chain_test.cc
     document/document_test.cc
     document/problems_test.cc
     document/text_files_test.cc

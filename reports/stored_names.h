@@ -1,6 +1,7 @@
 // Names that reports store, and that code has to recognise again. Each is made and read only here.
 #pragma once
 
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -26,5 +27,21 @@ inline std::optional<std::string> connector_of_link(const std::string& link) {
 /// An end of a flow or of a timing.
 inline Phrase table_end(const std::string& table) { return Phrase("table {}", table); }
 inline bool is_table_end(std::string_view end) { return end.starts_with(table_end("").text()); }
+
+/// The cause of a Diagnosis whose harm needs these faults and workloads.
+inline Phrase needed_faults_cause(std::size_t faults, const Phrase& all) {
+  return faults == 1 ? Phrase("it needs this fault: {}.", all)
+                     : Phrase("it needs these faults: {}.", all);
+}
+inline bool is_needed_faults_cause(const Phrase& cause, std::size_t faults) {
+  const auto whole = needed_faults_cause(faults, {}).text();
+  return cause.text().starts_with(whole.substr(0, whole.size() - 1));
+}
+
+/// The part "group billing" of a stall has the scope "group=billing".
+inline std::string scope_of_part(std::string part) {
+  std::ranges::replace(part, ' ', '=');
+  return part;
+}
 
 }  // namespace logquake::report

@@ -14,6 +14,7 @@
 #include "harness/run/failure.h"
 #include "reports/judge/judge.h"
 #include "reports/plain_text.h"
+#include "reports/stored_names.h"
 #include "sim/base/phrase.h"
 #include "sim/base/text.h"
 
@@ -102,10 +103,9 @@ class Diagnostician {
         found_.faults.size() > 3 ? std::vector{witness->run->fault_summary.text} : found_.faults;
     needs.insert(needs.end(), found_.workloads.begin(), found_.workloads.end());
     const auto all = joined(needs, "; ");
-    found_.cause = needs.empty()               ? Phrase("it needs no fault.")
-                   : found_.faults.empty()     ? Phrase("it needs no fault, but {}.", all)
-                   : found_.faults.size() == 1 ? Phrase("it needs this fault: {}.", all)
-                                               : Phrase("it needs these faults: {}.", all);
+    found_.cause = needs.empty()           ? Phrase("it needs no fault.")
+                   : found_.faults.empty() ? Phrase("it needs no fault, but {}.", all)
+                                           : report::needed_faults_cause(found_.faults.size(), all);
     if (const auto smaller = found_.faults.empty() ? 0 : size_without_faults(); smaller > 0)
       found_.cause = Phrase("it affects {} without faults, and {} with: {}.",
                             report::grouped(smaller), report::grouped(size), all);

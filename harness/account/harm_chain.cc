@@ -58,10 +58,9 @@ Evidence evidence_of(const report::MainHarm& harm, const report::RunReport& repo
       evidence.has_application = first.flow->kind == report::PipelineStage::leads_to;
     } else if (first.anomaly->stall) {
       evidence.period = first.anomaly->stall->period;
-      for (auto part : first.anomaly->stall->parts) {
+      for (const auto& part : first.anomaly->stall->parts) {
         add_link(part, evidence);
-        std::ranges::replace(part, ' ', '=');  // "group billing" has the scope "group=billing"
-        evidence.scopes.push_back(std::move(part));
+        evidence.scopes.push_back(report::scope_of_part(part));
       }
     }
   }

@@ -47,14 +47,18 @@ class NodeMonitor final : public Monitor {
     return all;
   }
 
-  void read(Instant /*now*/, Readings& readings) const override {
+  void read(Instant now, Readings& readings) const override {
+    constexpr Duration disk_interval = 10s;  // chosen: listing all files is slow
+    const bool lists_files = measures_disks_ && now >= next_listing_;
+    if (lists_files) next_listing_ = now + disk_interval;
     for (const auto& [name, node] : nodes_) {
       readings.add(up, name, node.is_up ? 1 : 0);
       if (node.starts > 1) readings.add(restarts, name, node.starts - 1);
-      if (!measures_disks_ || node.machine == nullptr) continue;
-      std::int64_t bytes = 0;
-      for (const auto& file : node.machine->disk().inspect_all("")) bytes += file.size;
-      if (bytes > 0) readings.add(disk, name, bytes);
+      if (lists_files && node.machine != nullptr) {
+        node.disk_bytes = 0;
+        for (const auto& file : node.machine->disk().inspect_all("")) node.disk_bytes += file.size;
+      }
+      if (node.disk_bytes > 0) readings.add(disk, name, node.disk_bytes);
     }
   }
 
@@ -62,10 +66,12 @@ class NodeMonitor final : public Monitor {
   struct State {
     const sim::Node* machine = nullptr;
     bool is_up = false;
+    mutable std::int64_t disk_bytes = 0;  // at the last listing
     std::int64_t starts = 0;
   };
 
   bool measures_disks_;
+  mutable Instant next_listing_{};
   std::map<std::string, State> nodes_;
 };
 

@@ -117,7 +117,7 @@ GroupEffects Group::stored(Generation generation, ErrorCode error, Instant now) 
     return effects;
   if (error != ErrorCode::none) {
     fail_syncs(error, effects);
-    prepare_rebalance("the assignment could not be stored", now, effects);
+    prepare_rebalance(removal_reasons::assignment_not_stored, now, effects);
     return effects;
   }
   change_to(GroupState::stable, "the assignment is stored", effects);
@@ -155,7 +155,7 @@ void Group::pass_sync_deadline(Instant now, GroupEffects& effects) {
     const auto member = at++;
     if (!member->second.has_synced) forget(member, removal_reasons::did_not_sync, effects);
   }
-  prepare_rebalance("members did not sync", now, effects);
+  prepare_rebalance(removal_reasons::members_did_not_sync, now, effects);
 }
 
 // ---- staying and leaving ----

@@ -10,4 +10,8 @@ inline constexpr const char* did_not_rejoin = "did not rejoin";
 inline constexpr const char* did_not_sync = "did not sync";
 inline constexpr const char* rebalance_timeout = "exceeded its rebalance timeout";
 
+/// The reasons for a rebalance that removes no single member.
+inline constexpr const char* assignment_not_stored = "the assignment could not be stored";
+inline constexpr const char* members_did_not_sync = "members did not sync";
+
 }  // namespace logquake::kafka::removal_reasons

@@ -10,6 +10,7 @@
 #include "reports/judge/main_harms.h"
 #include "reports/outcome.h"
 #include "reports/plain_text.h"
+#include "reports/stored_names.h"
 #include "sim/base/ascii.h"
 #include "sim/base/contains.h"
 #include "sim/base/phrase.h"
@@ -124,7 +125,8 @@ Phrase other_causes(const std::vector<Finding>& findings) {
   return causes.empty() ? "" : Phrase(" The others: {}.", joined(causes, "; "));
 }
 
-void explain_dead_link(const MainHarm& harm, HarmExplanation& told) {
+/// With a chain of events, the link's last error describes the harm and is no explanation.
+void explain_dead_link(const MainHarm& harm, bool has_chain, HarmExplanation& told) {
   const auto& link = *harm.dead_link;
   told.what = as_sentence(dead_link_state(link));
   const auto pending = std::ranges::find_if(harm.findings, [](const Finding& each) {
@@ -134,7 +136,12 @@ void explain_dead_link(const MainHarm& harm, HarmExplanation& told) {
   const auto* named = pending == harm.findings.end() ? nullptr : pending->flow;
   if (named != nullptr) told.what += " " + flow_sentence(*pending);
   told.what += rest_of(harm.findings, named, link.allowed_by);
-  told.why = as_sentence(root_cause_line(link.error));
+  const auto error = as_sentence(root_cause_line(link.error));
+  if (has_chain && link.allowed_by.empty() && link.state != LinkState::waiting) {
+    told.what += Phrase(" Its last error: {}", error);
+    return;
+  }
+  told.why = error;
   if (!link.allowed_by.empty()) told.why += Phrase(" The cause is {}.", link.allowed_by);
 }
 
@@ -151,7 +158,7 @@ void explain_violation(const Violation& violation, const ClauseTexts& clauses, b
 
 /// That a harm needs all faults of its run tells their author nothing.
 bool only_repeats_faults(const Diagnosis& tested, const RunReport& report) {
-  return tested.cause.text().starts_with("it needs th") && tested.workloads.empty() &&
+  return is_needed_faults_cause(tested.cause, tested.faults.size()) && tested.workloads.empty() &&
          tested.faults.size() >= report.faults.size();
 }
 
@@ -215,7 +222,7 @@ std::vector<HarmExplanation> explanations_of(const RunReport& report, const Clau
     if (const auto action = report.actions.find(harm.kind); action != report.actions.end())
       told.action = action->second;
     if (harm.dead_link != nullptr) {
-      explain_dead_link(harm, told);
+      explain_dead_link(harm, !account_of(report).chain_of(harm.kind).empty(), told);
     } else if (!harm.findings.empty()) {
       const auto& first = harm.findings.front();
       told.what = what_of(first) +

@@ -1,15 +1,13 @@
 #include "reports/story/clues.h"
 
 #include <algorithm>
-#include <array>
-#include <cstdint>
 #include <map>
 #include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "reports/plain_text.h"
+#include "reports/account_text.h"
 #include "reports/story/field_values.h"
 #include "sim/base/format.h"
 #include "sim/trace/kernel_facts.h"
@@ -29,58 +27,11 @@ Clues power_loss_clues(const RunReport& report, Instant until) {
   return lines;
 }
 
-/// Replies are titled with their error: "orders-0, NOT_LEADER_OR_FOLLOWER", "ERROR 1205: ...".
-bool is_error_reply(const sim::RecordedMessage& message) {
-  if (message.answers == sim::EventId()) return false;
-  const auto word = std::string_view(message.text).substr(message.text.rfind(' ') + 1);
-  constexpr std::size_t shortest = 7;  // leaves out OK, and NONODE, which is an ordinary answer
-  return message.text.starts_with("ERROR ") ||
-         (word.size() >= shortest &&
-          word.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ_") == word.npos);
-}
-
-bool is_failure_kind(std::string_view kind) {
-  constexpr std::array endings{"refused",     "failed",      "retried",
-                               "unreachable", "interrupted", "exited"};
-  return std::ranges::any_of(endings,
-                             [kind](const char* ending) { return kind.ends_with(ending); });
-}
-
 Clues repetition_clues(const RunReport& report, Instant until) {
-  struct Series {
-    std::string text;
-    Instant first;
-    Instant last;
-    std::int64_t count = 0;
-  };
-  // Retries are routine while a cluster starts.
-  const auto load = std::ranges::find(report.facts, "run.phase-began", &sim::RecordedFact::kind);
-  const auto since = load == report.facts.end() ? Instant() : load->at;
-  std::map<std::string, Series> alike;
-  const auto add = [&](Instant at, const std::string& who, const std::string& what) {
-    if (at < since || at > until) return;
-    auto& series = alike[who + without_numbers(what)];
-    series = {format("{}: {}", who, what.substr(0, what.find('\n'))),
-              series.count == 0 ? at : series.first, at, series.count + 1};
-  };
-  for (const auto& fact : report.facts) {
-    if (is_failure_kind(fact.kind)) add(fact.at, fact.node, fact.sentence);
-  }
-  for (const auto& message : report.messages) {
-    if (is_error_reply(message))
-      add(message.at, format("{} refuses {} from {}", message.from, message.name, message.to),
-          message.text);
-  }
-  constexpr std::int64_t often = 5;  // chosen: a failover takes fewer retries
-  std::vector<Series> found;
-  for (const auto& [shape, series] : alike) {
-    if (series.count >= often) found.push_back(series);
-  }
-  std::ranges::stable_sort(found, {}, [](const Series& each) { return each.first - each.last; });
   Clues lines;
-  for (const auto& each : found)
-    lines.push_back(format("{} times from {} to {}, {}", each.count, logquake::to_text(each.first),
-                           logquake::to_text(each.last), each.text));
+  for (const auto& trouble : account_of(report).troubles) {
+    if (Instant(Duration(trouble.first.at_ns)) <= until) lines.push_back(trouble_line(trouble));
+  }
   return lines;
 }
 

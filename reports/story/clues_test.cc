@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "reports/account.h"
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::report {
@@ -22,24 +23,19 @@ TEST(Clues, NameTheFilesThatAPowerLossTook) {
   EXPECT_TRUE(clues[0].ends_with("it loses a.log from byte 4 of 9")) << clues[0];
 }
 
-TEST(Clues, CountARequestThatIsRefusedAgainAndAgain) {
+TEST(Clues, NameTheRepeatedTroubleThatHadBegun) {
   RunReport run;
-  for (int second = 1; second <= 6; ++second) {
-    for (const char* text : {"orders-0, FENCED_LEADER_EPOCH", "orders-0: 2 records"})
-      run.messages.push_back({.at = Instant(second * 1s),
-                              .from = "broker-1",
-                              .to = "broker-2",
-                              .name = "Fetch",
-                              .text = text,
-                              .answers = sim::EventId(1)});
-  }
+  const Trouble refused{.first = {.at_ns = Duration(4s).count(),
+                                  .node = "broker-2",
+                                  .sentence = "orders-0: FENCED_LEADER_EPOCH",
+                                  .count = 6}};
+  run.account = std::make_shared<Account>(Account{.troubles = {refused}});
 
   const auto clues = clues_of(run, Instant(9s));
 
   ASSERT_EQ(clues.size(), 1U);
-  EXPECT_TRUE(clues[0].starts_with("6 times"));
-  EXPECT_TRUE(
-      clues[0].ends_with("broker-1 refuses Fetch from broker-2: orders-0, FENCED_LEADER_EPOCH"));
+  EXPECT_TRUE(clues[0].starts_with("6 like this")) << clues[0];
+  EXPECT_TRUE(clues[0].contains("FENCED_LEADER_EPOCH")) << clues[0];
   EXPECT_TRUE(clues_of(run, Instant(3s)).empty());
 }
 

@@ -1,5 +1,6 @@
 #include "scenarios/kafka/views/group_monitor.h"
 
+#include <algorithm>
 #include <array>
 #include <map>
 #include <set>
@@ -31,10 +32,13 @@ constexpr Metric failed_commits{"logquake_consumer_failed_commits_total", "group
 
 Concern about(std::string_view group) { return {Concern::Kind::group, group}; }
 
-/// Members of a healthy group join, leave and subscribe too.
-bool is_routine(std::string_view why) {
-  return why.contains("joined") || why.contains("subscri") || why.contains("assignment changed") ||
-         why.ends_with(kafka::removal_reasons::left);
+/// A healthy group rebalances too, when members join, leave and subscribe.
+bool is_failure_reason(std::string_view why) {
+  using namespace kafka::removal_reasons;
+  return std::ranges::any_of(
+      std::array{removed, session_expired, did_not_rejoin, did_not_sync, rebalance_timeout,
+                 assignment_not_stored, members_did_not_sync},
+      [why](const char* reason) { return why.ends_with(reason); });
 }
 
 class GroupMonitor final : public Monitor {
@@ -103,7 +107,7 @@ class GroupMonitor final : public Monitor {
     if (is_over) return log.succeed(event, work);
     if (was_rebalancing && changed.to != "PreparingRebalance") return;
     ++group.rebalances;
-    if (!is_routine(changed.why)) log.fail(event, about(changed.group), changed.why, work);
+    if (is_failure_reason(changed.why)) log.fail(event, about(changed.group), changed.why, work);
   }
 
   std::shared_ptr<const ClusterView> view_;
