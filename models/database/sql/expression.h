@@ -202,6 +202,13 @@ struct Subquery {
   bool is_correlated = false;  // it names columns of the row that it is asked for
   /// Its rows for that row, which may be null; valid until it is asked again. Does not block.
   std::function<SqlResult<const std::vector<Row>*>(const Row* outer)> rows;
+
+  /// The first column of rows that never change, for a binary search.
+  struct SortedValues {
+    std::vector<Value> values{};  // without NULL; empty unless all are of one kind
+    bool has_null = false;
+  };
+  mutable std::optional<SortedValues> sorted;  // made when IN first asks
 };
 
 }  // namespace logquake::database

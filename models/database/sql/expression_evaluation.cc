@@ -37,6 +37,24 @@ std::optional<bool> holds(Op comparison, std::optional<int> order) {
                     : comparison == Op::greater || comparison == Op::greater_equal;
 }
 
+bool is_before(const Value& one, const Value& other) { return order_of(one, other) < 0; }
+
+/// Values of different kinds compare after a conversion, which gives no total order.
+Subquery::SortedValues sorted_values(const std::vector<Row>& rows) {
+  Subquery::SortedValues sorted;
+  for (const Row& row : rows) {
+    if (row.front().is_null()) {
+      sorted.has_null = true;
+    } else if (sorted.values.empty() || row.front().kind() == sorted.values.front().kind()) {
+      sorted.values.push_back(row.front());
+    } else {
+      return {};
+    }
+  }
+  std::ranges::sort(sorted.values, is_before);
+  return sorted;
+}
+
 std::optional<Wide> whole_number(const Value& value) {
   if (const auto* integer = value.as<std::int64_t>()) return *integer;
   if (const auto* integer = value.as<std::uint64_t>()) return *integer;
@@ -230,6 +248,15 @@ class Evaluation {
       if (rows.size() > 1)
         return SqlError::of(SqlErrorCode::subquery_rows, "Subquery returns more than 1 row");
       return replace(0, rows.empty() ? Value::null() : rows.front().front());
+    }
+    if (node.op == Op::any && node.comparison == Op::equal && !node.subquery->is_correlated) {
+      auto& sorted = node.subquery->sorted;
+      if (!sorted) sorted = sorted_values(rows);
+      if (from_top(0).is_null()) return replace(1, rows.empty() ? Value::boolean(false) : Value());
+      if (!sorted->values.empty() && sorted->values.front().kind() == from_top(0).kind()) {
+        const bool is_found = std::ranges::binary_search(sorted->values, from_top(0), is_before);
+        return replace(1, is_found || !sorted->has_null ? Value::boolean(is_found) : Value());
+      }
     }
     if (auto status = spend(rows.size() * (1 + text_size(from_top(0)) / 16) / 4); !status.ok())
       return status;
