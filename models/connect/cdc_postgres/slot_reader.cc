@@ -44,6 +44,7 @@ Status SlotReader::open(postgres::Lsn from, postgres::Lsn seek) {
   SourceTaskContext& context = capture_.context;
   for (std::int64_t attempt = 0;; ++attempt) {
     const Status opened = try_open(from, seek);
+    if (opened && attempt > 0) context.node.record(SlotAcquired{context.id.connector, own.slot});
     if (opened) return {};
     const auto& [code, why] = opened.error();
     if (attempt == 0) context.node.record(SlotUnavailable{context.id.connector, own.slot, why});

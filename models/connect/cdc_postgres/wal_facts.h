@@ -59,6 +59,16 @@ struct SlotUnavailable {
   }
 };
 
+/// Ends the wait of a SlotUnavailable for a slot that was active.
+struct SlotAcquired {
+  static constexpr std::string_view kind = "cdc.slot-acquired";
+  static constexpr sim::Level level = sim::Level::debug;
+  std::string connector{};
+  std::string slot{};
+  LOGQUAKE_FIELDS(connector, slot);
+  std::string sentence() const { return format("{} now has slot {}", connector, slot); }
+};
+
 /// A snapshot has read a table, and has not yet made records of its rows.
 struct TableScanned {
   static constexpr std::string_view kind = "cdc.table-scanned";
@@ -127,7 +137,8 @@ struct PlaceholderUsed {
   }
 };
 
-using WalFacts = sim::FactList<SlotChosen, OffsetUnavailable, SlotUnavailable, TableScanned,
-                               ResumePositionFound, ChangesSkipped, LsnConfirmed, PlaceholderUsed>;
+using WalFacts =
+    sim::FactList<SlotChosen, OffsetUnavailable, SlotUnavailable, SlotAcquired, TableScanned,
+                  ResumePositionFound, ChangesSkipped, LsnConfirmed, PlaceholderUsed>;
 
 }  // namespace logquake::connect

@@ -29,7 +29,8 @@ void ConnectorStates::on_fact(const sim::TraceEvent& event) {
                      connect::SinkPutCompleted, connect::QueryStarted, connect::TaskFailed,
                      connect::ConnectorFailed, connect::SinkPutRetried, connect::QueryRetried,
                      connect::DatabaseUnreachable, connect::CaptureInterrupted,
-                     connect::SlotUnavailable, connect::SendFailed, connect::TablesListed>();
+                     connect::SlotUnavailable, connect::SlotAcquired, connect::SendFailed,
+                     connect::TablesListed>();
   if (note_success(event)) return;
   if (const auto* task = event.as<connect::TaskStarted>()) {
     workers_[{task->connector, task->task}] = event.node_name;
@@ -74,6 +75,8 @@ bool ConnectorStates::note_success(const sim::TraceEvent& event) {
     moved_data(*produced);
   } else if (const auto* put = event.as<connect::SinkPutCompleted>()) {
     moved_data(*put);
+  } else if (const auto* acquired = event.as<connect::SlotAcquired>()) {
+    history_.succeed(acquired->connector, database_part);
   } else if (const auto* query = event.as<connect::QueryStarted>()) {
     if (!history_.has_had_errors()) return true;
     history_.succeed(query->connector, database_part);
