@@ -9,6 +9,7 @@
 #include "reports/story/field_values.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/text.h"
 
 namespace logquake::scenario {
 namespace {
@@ -23,6 +24,7 @@ struct Evidence {
   std::optional<report::StallPeriod> period{};
   std::string partition{};
   bool is_lost_write = false;
+  bool is_repeated_write = false;
   bool has_kafka = false;
   bool has_connect = true;
   bool has_database = false;
@@ -42,6 +44,32 @@ std::vector<sim::EventId> cited_by(const report::MainHarm& harm) {
   return first.cause != nullptr ? first.cause->facts : first.anomaly->facts;
 }
 
+/// Adds what let a reader skip the appended record, and its later start behind that record.
+void add_skip(const report::RunReport& report, Evidence& evidence) {
+  const auto field = [](const sim::RecordedFact& fact, std::string_view name) {
+    return report::value_at(fact.fields_json, name).value_or("");
+  };
+  const auto& appended = *evidence.facts.back();
+  const auto offset = parse_number<std::int64_t>(field(appended, "last_offset"));
+  const auto is_beyond = [&](const sim::RecordedFact& fact, std::string_view kind,
+                             std::string_view position) {
+    if (!offset || fact.id < appended.id || fact.kind != kind) return false;
+    const auto group = field(fact, "group");
+    return field(fact, "partition") == evidence.partition &&
+           parse_number<std::int64_t>(field(fact, position)) > offset &&
+           (group.empty() || contains(evidence.scopes, report::group_scope(group)));
+  };
+  const auto start = std::ranges::find_if(report.facts, [&](const auto& fact) {
+    return is_beyond(fact, "client.position-set", "offset");
+  });
+  const auto reason = std::find_if(report.facts.begin(), start, [&](const auto& fact) {
+    return is_beyond(fact, "broker.offset-committed", "offset") ||
+           is_beyond(fact, "broker.log-start-moved", "log_start");
+  });
+  if (start != report.facts.end() && reason != start)
+    evidence.facts.insert(evidence.facts.end(), {&*reason, &*start});
+}
+
 Evidence evidence_of(const report::MainHarm& harm, const report::RunReport& report) {
   Evidence evidence;
   if (harm.dead_link != nullptr) add_link(harm.dead_link->link, evidence);
@@ -53,6 +81,8 @@ Evidence evidence_of(const report::MainHarm& harm, const report::RunReport& repo
       evidence.is_lost_write = harm.kind == report::HarmKind::loss &&
                                (first.flow->kind == report::PipelineStage::produce ||
                                 first.flow->kind == report::PipelineStage::commit);
+      evidence.is_repeated_write = harm.kind == report::HarmKind::duplicates &&
+                                   first.flow->kind == report::PipelineStage::produce;
       evidence.has_connect = first.flow->kind == report::PipelineStage::capture ||
                              first.flow->kind == report::PipelineStage::copy;
       evidence.has_application = first.flow->kind == report::PipelineStage::leads_to;
@@ -82,6 +112,10 @@ Evidence evidence_of(const report::MainHarm& harm, const report::RunReport& repo
   if (!harm.findings.empty() && harm.findings.front().anomaly != nullptr &&
       evidence.facts.size() > 1)
     evidence.facts.erase(evidence.facts.begin(), evidence.facts.end() - 1);
+  const auto* flow = harm.findings.empty() ? nullptr : harm.findings.front().flow;
+  if (harm.kind == report::HarmKind::loss && flow != nullptr &&
+      flow->kind == report::PipelineStage::consume && !evidence.facts.empty())
+    add_skip(report, evidence);
   const auto has_scope = [&evidence](std::string_view kind) {
     return std::ranges::any_of(evidence.scopes,
                                [kind](auto& each) { return each.starts_with(kind); });
@@ -175,6 +209,12 @@ std::vector<report::CitedEvent> chain_to(const report::MainHarm& harm,
       if (each.event.id > gone && last->id != gone) break;
       last = each.event;
     }
+  } else if (last && evidence.is_repeated_write) {
+    // The cited event stores the first copy, and the producer's next error repeats it.
+    const auto retry = std::ranges::find_if(related, [&last](const AbnormalEvent& each) {
+      return each.event.id > last->id && each.partition >= 0 && !each.reason.empty();
+    });
+    if (retry != related.end()) last = retry->event;
   } else if (last && harm.dead_link != nullptr) {
     // The link's last error is often only a repetition of the one that stopped it.
     const auto first = std::ranges::find_if(

@@ -163,7 +163,11 @@ Phrase amount_text(const HarmTotal& total, std::int64_t runs) {
     if (unit != uncounted_unit)
       text += (text.empty() ? "" : Phrase(" and ")) + counted(count, unit);
   }
-  if (text.empty()) text = Phrase("reported by a checker");
+  if (text.empty()) {
+    text = Phrase("reported by a checker");
+  } else if (total.runs > 1 && total.counts.contains(std::string(uncounted_unit))) {
+    text = Phrase("at least {}", text);
+  }
   if (runs > 0) text += Phrase(" in {} of {}", grouped(total.runs), counted(runs, "run"));
   const auto& reasons = total.allowed_by;
   for (std::size_t at = 0; at < std::min(reasons.size(), most_reasons); ++at)

@@ -130,7 +130,7 @@ std::string result_heading(const RunReport& report, const TextOptions& options, 
     add("  ", format("{}: {}", each.title, each.what));
     if (at >= room.explained_harms) continue;
     add("    Why: ", each.why);
-    if (at == 0 || options.is_full) {
+    if (shown.empty() || options.is_full) {
       shown = account.chain_of(each.harm);
       text +=
           chain_lines(shown, each.why.empty() ? "    Why: " : "         ", options, lines_of_event);
