@@ -29,7 +29,8 @@ constexpr std::pair<std::string_view, std::string_view> compared_libraries[] = {
     {"kafka-python", "the number of duplicates, and clients that never recover from an error"},
     {"aiokafka", "the numbers of lost, failed and duplicated records, and the length of stalls"},
     {"sarama", "duplicates after a crash or a coordinator's failure"},
-    {"kafka-go", "losses and reordering with acks=0, duplicates, and the length of stalls"},
+    {"kafka-go",
+     "losses with acks=0 and at a shutdown, reordering, duplicates, and the length of stalls"},
     {"franz-go", "failed sends, duplicates after a rebalance, and the length of stalls"},
     {"kafkajs", kafkajs_differences},
     {"nestjs", kafkajs_differences}};
