@@ -7,12 +7,14 @@ logquake_test(promises
     quorum_test.cc
     replication_test.cc
     transactions_test.cc
+    engine/handlers_test.cc
     engine/mistakes_test.cc
     engine/own_invariants_test.cc
+    engine/reading_steps_test.cc
     engine/shrinking_test.cc
     engine/stepped_runs_test.cc
     support/main.cc
-  LIBRARIES logquake::kafka_scenarios logquake::scenario_testing logquake::sim_testing
+  LIBRARIES logquake::services_kit logquake::scenario_testing logquake::sim_testing
   LABEL property)
 if(TARGET promises_test)
   logquake_link_for_speed(promises_test)

@@ -39,6 +39,7 @@ add_library(logquake_cli
   shrink_command.cc
   status_line.cc
   steps_command.cc
+  steps_scenario.cc
   why_command.cc
   destination.cc
   output.cc

@@ -344,11 +344,12 @@ constexpr auto flag_table = std::to_array<Flag>({
                       "override ports: kafka=19092 (further brokers count up from it), "
                       "broker-2=19093, control=18080; `free` picks unused ports",
                       &Settings::ports, nullptr, nullptr, ','}),
-    offering("1x 10x max-while-idle",
-             {"speed", "SPEED",
-              "the speed of simulated time: 1x (default), 10x, or max-while-idle (as fast as "
-              "possible while no client is connected)",
-              &Settings::speed}),
+    offering(
+        "1x 10x max-while-idle max-while-waiting",
+        {"speed", "SPEED",
+         "the speed of simulated time: 1x (default), 10x, max-while-idle (as fast as "
+         "possible while no client is connected), or max-while-waiting (`ctl wait` skips time)",
+         &Settings::speed}),
     offering(Completes::files, {"ready-file", "FILE",
                                 "write all addresses to this file once the listeners are open: as "
                                 "JSON, or as NAME=VALUE if it ends in .env",

@@ -10,9 +10,7 @@
 #include <iostream>
 
 #include "commands/cli/commands.h"
-#include "harness/run/allow_programs.h"
-#include "harness/run/program_preflight.h"
-#include "harness/scenario/program_tables.h"
+#include "commands/cli/steps_scenario.h"
 #include "harness/scenario/step.h"
 #include "harness/shrink/counterexample.h"
 #include "harness/shrink/shrink.h"
@@ -20,20 +18,6 @@
 
 namespace logquake::scenario {
 namespace {
-
-Result<Scenario> load_for_steps(const StepProtocol::ScenarioRequest& request,
-                                const Catalog& catalog) {
-  Problems problems(request.name);
-  auto scenario = request.toml ? load_scenario_text(*request.toml, request.name, catalog,
-                                                    request.overrides, problems)
-                               : load_scenario(request.name, catalog, request.overrides, problems);
-  if (!scenario) return Error{ErrorCode::invalid_argument, problems.to_text()};
-  if (!has_programs(scenario->document)) return std::move(*scenario);
-  auto why = AllowPrograms::is_active() ? launch_problems(*scenario)
-                                        : programs_refusal(*scenario, "--allow-programs");
-  if (why.empty()) return std::move(*scenario);
-  return Error{ErrorCode::invalid_argument, std::move(why)};
-}
 
 Result<StepProtocol::Saved> save_steps(const SteppedRun& run, const std::string& path,
                                        bool shrinks) {
@@ -69,8 +53,9 @@ void exit_when_nobody_reads() {
 }  // namespace
 
 int steps_command(const Settings& /*settings*/, const Catalog& catalog) {
+  StepsScenarios scenarios(catalog);
   StepProtocol protocol(
-      {.load = [&catalog](const auto& request) { return load_for_steps(request, catalog); },
+      {.load = [&scenarios](const auto& request) { return scenarios.load(request); },
        .save = save_steps});
   exit_when_nobody_reads();
   print(StepProtocol::greeting() + "\n");

@@ -21,6 +21,7 @@
 #include "harness/run/open_run.h"
 #include "harness/run/runner.h"
 #include "harness/scenario/fault_words.h"
+#include "harness/scenario/first_start.h"
 #include "harness/scenario/program_tables.h"
 #include "harness/steps/control.h"
 #include "harness/steps/fact_feed.h"
@@ -54,6 +55,7 @@ Result<Scenario> session_of(const Scenario& platform, const ServeRequest& reques
       Value::of_text(text_of_journal(Journal{request.seed, WallTime(now.time_since_epoch())})));
   // Other strategies hold tasks back for milliseconds, which clients would feel.
   if (!platform.strategy) document.set("strategy", Value::of_text("fifo"));
+  settle_by_default(document);
   Problems problems(platform.asked_for);
   auto session = read_scenario(std::move(document), request.directory + "/scenario.toml",
                                *platform.catalog, {}, problems);
@@ -151,12 +153,14 @@ class Gateway {
         {.on_bytes = [this](auto connection,
                             Bytes bytes) { sockets_->queue(connection, std::move(bytes)); },
          .on_end = [this](auto connection) { sockets_->note_end(connection); },
-         .port_of = [this](const Door& door) { return ports_.at(door.inside.host).port(); }});
+         .port_of = [this](const Door& door) { return ports_.at(door.inside.host).port(); },
+         .on_deadline = [&entrance](const ClientDeadline& each) { entrance.note(each); }});
 
     if (request_.ends_with_input) watch_input();
     auto ready = request_.on_ready(addresses_);
     while (!StopSignals::take() && ready && !is_over_ && stage.goes_on()) turn(entrance);
     (void)entrance.enter({.kind = JournalEntry::Kind::ends, .text = cut_short_});
+    skipped_ = entrance.skipped();
     control_->give_up();
     stage.visitors().listen({});
     control_.reset();
@@ -169,6 +173,8 @@ class Gateway {
     constexpr std::size_t most_facts = 20'000;  // chosen: minutes of a tutorial, and some megabytes
     feed_.emplace(simulation, secrets_of(session.document), most_facts);
   }
+
+  Duration skipped() const { return skipped_; }
 
   /// To open pages and to the callers of `end`.
   void tell_verdict(const report::RunReport& report) {
@@ -292,6 +298,7 @@ class Gateway {
   RealClock::time_point next_picture_;
   std::string cut_short_;  // why, where it was
   std::string final_state_ = "{}";
+  Duration skipped_{};
   bool is_alarm_set_ = false;
   bool is_over_ = false;
 };
@@ -341,6 +348,10 @@ Result<report::RunReport> serve(const Scenario& platform, const ServeRequest& re
     if (!(std::ofstream(path, std::ios::binary) << programs.encode() << std::flush))
       request.say(format("warning: {}: cannot be written", path));
   }
+  if (gateway.skipped() > Duration::zero())
+    report.covers.left_out.push_back(
+        format("the clients' own timers, which did not see the {} that `wait` skipped",
+               report::rounded_text(gateway.skipped())));
   report.replay_command = replay_command;
   std::ofstream(request.directory + "/verdict.json") << report::json_report(report);
   gateway.tell_verdict(report);

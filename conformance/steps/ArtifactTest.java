@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import logquake.Logquake;
 import logquake.ProgramException;
 import logquake.Scenario;
@@ -105,6 +107,15 @@ class ArtifactTest {
       List<String> steps = run.save(Path.of("typed.toml"), false).steps();
       assertEquals("split side=broker-2 side=broker-3 for=1000000000ns", steps.get(2));
       assertEquals("try restart crashed", steps.get(4));
+    }
+  }
+
+  @Test
+  void aStepFromASecondThreadIsRefused() {
+    try (SteppedRun run = ORDERS.start()) {
+      run.produce("orders");
+      Exception error = assertThrows(CompletionException.class, CompletableFuture.runAsync(() -> run.produce("orders"))::join);
+      assertTrue(error.getMessage().contains("takes the steps of this run"), error.getMessage());
     }
   }
 

@@ -13,6 +13,8 @@ ROOT = HERE.parents[1]
 LOGQUAKE = pathlib.Path(os.environ.setdefault("LOGQUAKE", str(ROOT / "build/release/bin/logquake")))
 sys.path.insert(0, str(ROOT / "fixtures/python"))
 
+collect_ignore = ["handlers"]
+
 # The example, what must not happen in it, and the cause that its shrunk failure names.
 MISTAKES = [("acks", "loss", "(acks=1)"), ("min-isr", "loss", "(min.insync.replicas=1)"),
             ("auto-commit", "loss", "(enable.auto.commit=true)"), ("incrementing", "divergence", "(mode=incrementing)")]

@@ -1,6 +1,7 @@
 """logquake.steps and logquake.stateful."""
 import concurrent.futures
 import contextlib
+import dataclasses
 import inspect
 import os
 import pathlib
@@ -12,7 +13,9 @@ import time
 import hypothesis
 import pytest
 from conftest import HERE, LOGQUAKE, MISTAKES, ROOT, replayed_fingerprint, run
+from hypothesis import strategies as st
 from hypothesis.stateful import run_state_machine_as_test
+from logquake import strategies
 from logquake.fault_steps import FaultSteps
 from logquake.protocol import Connection, ProgramError, StepError
 from logquake.stateful import PlatformMachine
@@ -32,7 +35,7 @@ def test_the_released_example_passes(released_example):
 
 
 def test_the_example_passes_and_fails_with_acks_1(example):
-    command = [sys.executable, "-m", "pytest", "--hypothesis-seed=1"]
+    command = [sys.executable, "-m", "pytest", "--hypothesis-seed=1", "test_orders.py"]
     passed = run(*command, cwd=example, env=WITH_PACKAGE)
     assert passed.returncode == 0, passed.stdout
 
@@ -125,10 +128,57 @@ def test_mypy_checks_the_methods():
     assert [line.split(":")[1] for line in errors] == ["3"]
 
 
-def test_threads_take_turns_with_one_run():
-    with SteppedRun(ORDERS) as stepped, concurrent.futures.ThreadPoolExecutor(4) as threads:
-        sent = list(threads.map(lambda number: stepped.produce("orders", str(number)), range(200), timeout=60))
-    assert [each.records[0].value for each in sent] == [str(number) for number in range(200)]
+def test_the_stub_of_the_package_is_true():
+    tools = ROOT / "build/python-tools/bin"
+    if not (tools / "stubtest").exists():
+        pytest.skip("./check --all installs mypy")
+    stubs = {"MYPYPATH": str(ROOT / "fixtures/python"), "PYTHONPATH": str(ROOT / "fixtures/python")}
+    errors = run(tools / "stubtest", "--concise", "logquake.__init__", env=os.environ | stubs).stdout
+    assert errors == ""
+
+
+def test_a_step_from_a_second_thread_is_refused():
+    with SteppedRun(ORDERS) as stepped, concurrent.futures.ThreadPoolExecutor(1) as thread:
+        stepped.produce("orders")
+        with pytest.raises(StepError, match="thread MainThread takes the steps"):
+            thread.submit(stepped.produce, "orders").result(timeout=60)
+
+
+@hypothesis.settings(max_examples=10, database=None, derandomize=True)
+@hypothesis.given(st.data())
+def test_the_changes_of_the_state_add_up_to_the_whole(data):
+    stepped = SteppedRun(ROOT / "examples/mistakes/incrementing.toml")
+    with contextlib.closing(stepped):
+        for words in data.draw(st.lists(strategies.steps(stepped.client_steps), min_size=10, max_size=10)):
+            stepped.step(words)
+            if data.draw(st.booleans()):
+                stepped.state(logs=False)
+                continue
+            state, whole = dataclasses.asdict(stepped.state()), stepped._call("state")
+            assert (state["partitions"], state["tables"]) == (whole["partitions"], whole["tables"])
+
+
+def test_cases_vary_the_seed_and_a_failure_is_shrunk_once():
+    runs = []
+
+    class Lossy(PlatformMachine):
+        scenario = ROOT / "examples/mistakes/acks.toml"
+        forbid = "loss"
+
+        def __init__(self):
+            super().__init__()
+            runs.append(self.run.seed)
+
+        def teardown(self):
+            try:
+                super().teardown()
+            except RunFailed:
+                runs.append("failed")
+                raise
+
+    with pytest.raises(RunFailed):
+        run_state_machine_as_test(Lossy, settings=hypothesis.settings(derandomize=True, database=None))
+    assert runs.index("failed") == len(runs) - 1 and len(set(runs)) > 2, runs
 
 
 def test_a_refused_request_says_why_and_changes_nothing():

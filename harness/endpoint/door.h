@@ -19,6 +19,19 @@
 
 namespace logquake::scenario {
 
+/// A real client must act again within `timeout`, or a server gives up on it.
+struct ClientDeadline {
+  enum class Change : std::uint8_t {
+    renew,
+    begin,  // unless it is running already
+    end,
+  };
+  Change change{};
+  std::string kind;  // "group billing"; its deadlines have the shortest timeout that was named
+  std::string name{};
+  Duration timeout{};  // zero where the request does not name it
+};
+
 /// What is to pass a door, in this order.
 struct Passage {
   Bytes outward{};
@@ -31,6 +44,7 @@ struct Passage {
   /// With `hang_up`: what the client speaks instead, if that is known.
   enum class Mismatch : std::uint8_t { unknown, tls, other_service };
   Mismatch mismatch = Mismatch::unknown;
+  std::vector<ClientDeadline> deadlines{};
 
   void tell(ByteView bytes) { outward.insert(outward.end(), bytes.begin(), bytes.end()); }
   template <sim::FactLike Fact>
@@ -49,8 +63,12 @@ class Interpreter {
   /// have come, or a message.
   virtual std::size_t on_bytes(ByteView bytes, Passage& passage) = 0;
   virtual void on_message(const sim::Payload& message, Passage& passage) = 0;
+  /// The connection has ended. Only the passage's deadlines count.
+  virtual void on_end(Passage& passage) { static_cast<void>(passage); }
   /// Whether the server owes an answer, for which a client may wait that has said its last.
   virtual bool awaits_answer() const = 0;
+  /// Whether its passages name the deadline of every request that has one.
+  virtual bool names_deadlines() const { return false; }
 };
 
 /// Where a client finds what is at an address of the simulation.

@@ -1,5 +1,6 @@
 #include "harness/endpoint/visitors.h"
 
+#include <algorithm>
 #include <deque>
 #include <utility>
 
@@ -155,6 +156,7 @@ std::vector<std::string> Visitors::refusals() const {
 
 void Visitors::pass(Visit& visit, Passage passage) {
   for (const auto& state : passage.facts) state(*node_);
+  if (listener_.on_deadline) std::ranges::for_each(passage.deadlines, listener_.on_deadline);
   if (passage.hang_up && !passage.hang_up->empty())
     passage.refusals.emplace_back("closed the connection", *passage.hang_up);
   for (auto& [kind, example] : passage.refusals) {
@@ -185,6 +187,9 @@ void Visitors::pass(Visit& visit, Passage passage) {
 void Visitors::end(Visit& visit) {
   if (std::exchange(visit.is_over, true)) return;
   visit.connection.close();
+  Passage last;
+  visit.interpreter->on_end(last);
+  if (listener_.on_deadline) std::ranges::for_each(last.deadlines, listener_.on_deadline);
   if (visit.reader_came != nullptr) visit.reader_came->notify_all();
   const auto number = visit.number;
   visits_.erase(number);
@@ -209,6 +214,13 @@ bool Visitors::is_hungry(std::int64_t connection) const {
   const Visit* visit = find(connection);
   return visit != nullptr && visit->is_connected && !visit->is_sending && visit->credit > 0 &&
          !visit->interpreter->awaits_answer();
+}
+
+bool Visitors::has_unknown_deadline() const {
+  return std::ranges::any_of(visits_, [](const auto& each) {
+    const auto& interpreter = *each.second->interpreter;
+    return interpreter.awaits_answer() && !interpreter.names_deadlines();
+  });
 }
 
 bool Visitors::awaits_reader(std::int64_t connection) const {

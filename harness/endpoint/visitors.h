@@ -25,6 +25,7 @@ class Visitors : public std::enable_shared_from_this<Visitors> {
     std::function<void(std::int64_t connection, Bytes bytes)> on_bytes{};
     std::function<void(std::int64_t connection)> on_end{};
     std::function<std::uint16_t(const Door&)> port_of{};
+    std::function<void(const ClientDeadline&)> on_deadline{};
   };
   /// After so many bytes of answers a connection stands still until its client `reads`.
   static constexpr std::int64_t window = 4 << 20;  // chosen: the buffers of two sockets
@@ -46,6 +47,8 @@ class Visitors : public std::enable_shared_from_this<Visitors> {
   /// Whether more of them would help it.
   bool is_hungry(std::int64_t connection) const;
   bool awaits_reader(std::int64_t connection) const;
+  /// Whether a client waits for an answer whose deadline is unknown, as that of a lock is.
+  bool has_unknown_deadline() const;
   bool were_heard() const { return were_heard_; }
   /// What clients were refused: a line for each door and kind, with a count and the first example.
   std::vector<std::string> refusals() const;

@@ -30,6 +30,7 @@
 #include "loader/launch.h"
 #include "sim/base/format.h"
 #include "sim/base/hash.h"
+#include "sim/base/text.h"
 
 namespace logquake::scenario {
 namespace {
@@ -47,9 +48,11 @@ class WarmStarts {
                             const LoaderFd& volume, std::vector<ProgramFrame>& input) {
     // A forked worker cannot wait for the processes of its parent.
     if (std::exchange(owner_, ::getpid()) != ::getpid()) originals_.clear();
-    const auto& file = launch.mounts.at(warm_start_mount);
-    if (!originals_.contains(file)) originals_.emplace(file, warm_up(launch, file));
-    const auto& original = originals_.at(file);
+    const auto first = warm_up_launch(launch);
+    auto key = format("{}\n{}", first.directory, joined(first.command, "\n"));
+    for (const auto& [name, value] : first.environment) key += format("\n{}={}", name, value);
+    if (!originals_.contains(key)) originals_.emplace(key, warm_up(first));
+    const auto& original = originals_.at(key);
     if (!original)
       return Error{ErrorCode::io_error, "the warm-up failed: " + original.error().message};
     ProgramFrame relaunch{FrameKind::relaunch, 0, input.back().at, input.back().value};
@@ -62,17 +65,25 @@ class WarmStarts {
   }
 
  private:
-  static Result<LoaderChild> warm_up(const ProgramLaunch& first, const std::string& file) {
+  static ProgramLaunch warm_up_launch(const ProgramLaunch& first) {
     constexpr std::uint32_t address = 0x0aff0001;
-    std::ifstream words(file);
+    std::ifstream words(first.mounts.at(warm_start_mount));
     ProgramLaunch launch{"warm-up",
                          std::vector<std::string>(std::istream_iterator<std::string>(words), {}),
                          first.directory,
                          first.environment,
                          {{"warm-up", address}}};
+    if (launch.command.empty()) {
+      launch.command = first.command;
+      return launch;
+    }
     std::erase_if(launch.environment, [](const auto& each) {
       return each.first != "PATH" && !each.first.starts_with("LOGQUAKE_");
     });
+    return launch;
+  }
+
+  static Result<LoaderChild> warm_up(const ProgramLaunch& launch) {
     const auto command = resolve_command(launch);
     if (!command) return command.error();
     const auto volume = create_volume();

@@ -10,6 +10,7 @@
 namespace logquake::scenario {
 
 /// A launch asks for this by mounting a file here. Its words are a command that is equivalent to the launch's own.
+/// With an empty file, the launch's own command warms up, with its environment.
 /// Journals do not cover mounts, so a run replays whether or not a computer has the file.
 inline constexpr const char* warm_start_mount = "/run/warm-start";
 inline constexpr std::string_view warm_start_line = "ready to be copied";

@@ -22,8 +22,10 @@ struct PlatformState {
     std::optional<std::string> key{};
     std::optional<std::string> value{};
     bool is_marker = false;  // ends a transaction, and has neither key nor value
+    bool is_aborted =
+        false;  // this replica has the marker that aborts its transaction, or it is that marker
     bool operator==(const LogRecord&) const = default;
-    LOGQUAKE_FIELDS(offset, epoch, key, value, is_marker);
+    LOGQUAKE_FIELDS(offset, epoch, key, value, is_marker, is_aborted);
   };
 
   /// A broker that is down shows the log that it had last, although a power loss may have cut it.

@@ -4,6 +4,7 @@ add_library(logquake_shrink
   document_path.cc
   failure_cause.cc
   fewer_steps.cc
+  handler_log.cc
   journal_reductions.cc
   plan_reductions.cc
   reduction.cc

@@ -6,7 +6,9 @@
 #include "harness/document/document_secrets.h"
 #include "harness/inspect/run_directory.h"
 #include "harness/run/runner.h"
+#include "harness/scenario/program_tables.h"
 #include "harness/scenario/step.h"
+#include "harness/shrink/handler_log.h"
 #include "harness/shrink/shrink.h"
 #include "reports/clause_name.h"
 #include "reports/outcome.h"
@@ -14,6 +16,7 @@
 #include "reports/story/story.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
+#include "sim/simulation.h"
 
 namespace logquake::scenario {
 namespace {
@@ -90,7 +93,19 @@ std::string timeline_section(const report::RunReport& report) {
   return text;
 }
 
-std::string command_section(const report::RunReport& report, const CounterexampleRequest& request) {
+std::string handler_section(const char* title, const std::vector<std::string>& lines,
+                            const Scenario& scenario) {
+  if (lines.empty()) return {};
+  const auto secrets = secrets_of(scenario.document);
+  auto text = format("{}:\n", title);
+  for (const auto& line : lines) text += listed(secrets.hide(line));
+  return text;
+}
+
+std::string command_section(const report::RunReport& report, const CounterexampleRequest& request,
+                            bool has_own_handler) {
+  if (has_own_handler && !request.own_command.empty())
+    return format("reproduce: {}\n", request.own_command);
   const bool is_own = !report.violations.empty() && !request.own_command.empty() &&
                       std::ranges::count(request.invariants, report.violations.front().checker,
                                          &Invariant::name) > 0;
@@ -117,7 +132,8 @@ Result<Counterexample> save_counterexample(const Value& document, const Catalog&
                           .jobs = 2,
                           .asked_for = path,
                           .shrinks_cluster = request.shrinks_cluster,
-                          .invariants = request.invariants},
+                          .invariants = request.invariants,
+                          .is_in_process = has_steps(document) && has_programs(document)},
                          {});
     if (shrunk) {
       origin = format(", shrunk from {}", before);
@@ -126,12 +142,19 @@ Result<Counterexample> save_counterexample(const Value& document, const Catalog&
     }
   }
   if (const auto written = write_scenario(*scenario, request); !written) return written.error();
+  HandlerLog log;
+  const auto watch = [&log](sim::Simulation& simulation) {
+    simulation.trace().subscribe([&log](const sim::TraceEvent& event) { log.on_event(event); });
+  };
   auto report =
-      run(*scenario, {.seed = request.seed, .record = true, .invariants = request.invariants})
+      run(*scenario,
+          {.seed = request.seed, .record = true, .watch = watch, .invariants = request.invariants})
           .report;
   auto text = verdict_section(report) + steps_section(*scenario, origin) +
               (unfinished.empty() ? "" : paragraph(unfinished)) + timeline_section(report) +
-              command_section(report, request);
+              handler_section("handler", log.source_lines(report), *scenario) +
+              handler_section("log", log.output(), *scenario) +
+              command_section(report, request, log.has_source_lines());
   return Counterexample{std::move(*scenario), std::move(report), std::move(text)};
 }
 

@@ -28,7 +28,8 @@ struct Counterexample {
   std::string text;
 };
 
-/// Shrinks in child processes; the last run is in this one. A case that does not fail is saved too.
+/// Shrinks in child processes, unless the steps drive programs. The last run is in this process.
+/// A case that does not fail is saved too.
 /// Errors: io_error, invalid_argument for a document that is no scenario.
 Result<Counterexample> save_counterexample(const Value& document, const Catalog& catalog,
                                            const CounterexampleRequest& request);

@@ -63,7 +63,8 @@ class Search {
                  .patience = request.patience,
                  .most_runs = request.most_runs,
                  .most_cpu = request.most_cpu,
-                 .invariants = request.invariants},
+                 .invariants = request.invariants,
+                 .is_in_process = request.is_in_process},
                 [this] { return goes_on({}); }) {}
 
   /// Whether the start fails; then its failure is what is looked for.

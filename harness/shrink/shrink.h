@@ -31,6 +31,7 @@ struct ShrinkRequest {
   /// Also removes brokers, replicas and topics. The result may then be about another cluster.
   bool shrinks_cluster = false;
   std::vector<Invariant> invariants{};  // as in RunRequest
+  bool is_in_process = false;           // as in Trials::Options
 };
 
 /// How large a scenario is.

@@ -1,6 +1,7 @@
 #include "harness/shrink/trials.h"
 
 #include <algorithm>
+#include <chrono>
 #include <map>
 #include <utility>
 
@@ -62,6 +63,22 @@ std::optional<Trial> understand(const Result<PackedTrial>& told) {
                told->was_healed};
 }
 
+/// As run_until_accepted(), but in this process and for the numbers below `count`. It reports real time as CPU time.
+FirstAccepted run_here_until_accepted(
+    std::uint64_t count, const std::function<PackedTrial(std::uint64_t)>& perform,
+    const std::function<bool(std::uint64_t, FinishedWork<PackedTrial>)>& accepts,
+    const std::function<bool()>& goes_on) {
+  for (std::uint64_t number = 0; number < count; ++number) {
+    if (!goes_on()) return {.is_certain = false};
+    const auto began = std::chrono::steady_clock::now();
+    auto result = perform(number);
+    const Duration spent = std::chrono::steady_clock::now() - began;
+    if (accepts(number, {std::move(result), spent, spent}))
+      return {.number = number, .is_certain = true};
+  }
+  return {.is_certain = true};
+}
+
 }  // namespace
 
 Trials::Trials(const Catalog& catalog, std::string asked_for, Options options,
@@ -77,20 +94,23 @@ std::optional<std::size_t> Trials::search(
   if (stopped_) return std::nullopt;
   const auto left = std::max<std::int64_t>(0, options_.most_runs - runs_);
   const auto count = std::min<std::uint64_t>(documents.size(), static_cast<std::uint64_t>(left));
-  const auto found = run_until_accepted<PackedTrial>(
-      {.jobs = options_.jobs, .patience = options_.patience}, numbers_below(count),
-      [&](std::uint64_t number) {
-        const auto candidate = read_candidate(documents[number], asked_for_, catalog_, limits);
-        return candidate ? run_candidate(*candidate, options_) : PackedTrial();
-      },
-      [&](std::uint64_t number, const FinishedWork<PackedTrial>& work) {
-        cpu_ += work.cpu;
-        return accepts(static_cast<std::size_t>(number), understand(work.result));
-      },
-      [&] {
-        stopped_ = stopped_ || !goes_on_() || cpu_ >= options_.most_cpu;
-        return !stopped_;
-      });
+  const auto perform = [&](std::uint64_t number) {
+    const auto candidate = read_candidate(documents[number], asked_for_, catalog_, limits);
+    return candidate ? run_candidate(*candidate, options_) : PackedTrial();
+  };
+  const auto judge = [&](std::uint64_t number, const FinishedWork<PackedTrial>& work) {
+    cpu_ += work.cpu;
+    return accepts(static_cast<std::size_t>(number), understand(work.result));
+  };
+  const auto goes_on = [this] {
+    stopped_ = stopped_ || !goes_on_() || cpu_ >= options_.most_cpu;
+    return !stopped_;
+  };
+  const auto found =
+      options_.is_in_process
+          ? run_here_until_accepted(count, perform, judge, goes_on)
+          : run_until_accepted<PackedTrial>({.jobs = options_.jobs, .patience = options_.patience},
+                                            numbers_below(count), perform, judge, goes_on);
   if (!found.is_certain) return std::nullopt;
   runs_ += static_cast<std::int64_t>(found.number ? *found.number + 1 : count);
   if (found.number) return static_cast<std::size_t>(*found.number);

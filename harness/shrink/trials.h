@@ -42,6 +42,9 @@ class Trials {
     std::int64_t most_runs = std::numeric_limits<std::int64_t>::max();
     Duration most_cpu = Duration::max();  // of the child processes
     std::vector<Invariant> invariants{};
+    /// Runs one candidate after the other in this process, whose programs have started before.
+    /// Each child process would start them anew. Real time then counts as CPU time.
+    bool is_in_process = false;
   };
   /// `goes_on` is asked some times a second; where it says no, what is under way is dropped.
   Trials(const Catalog& catalog, std::string asked_for, Options options,

@@ -40,15 +40,15 @@ void AttackSchedule::cancel(Duration now) {
 }
 
 void AttackSchedule::on_fact(const sim::TraceEvent& event, Duration now) {
-  std::erase_if(waiting_, [&](const auto& entry) {
-    const auto& [step, on] = entry;
+  for (auto& [step, on] : waiting_) {
     if (on.kind != event.kind() || now < started_ + on.since ||
-        !sim::FactMatch{on.kind, on.where}.matches(event))
-      return false;
+        !sim::FactMatch{on.kind, on.where}.matches(event) || --on.occurrence > 0)
+      continue;
     due_.emplace(now, std::pair(step, std::string(event.node_name)));
     ends_at_ = std::max(ends_at_, now + attack_.length - on.since);
-    return true;
-  });
+    on.kind.clear();
+  }
+  std::erase_if(waiting_, [](const auto& entry) { return entry.second.kind.empty(); });
 }
 
 std::optional<Duration> AttackSchedule::next_due() const {

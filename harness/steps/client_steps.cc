@@ -6,6 +6,14 @@
 #include "sim/base/text.h"
 
 namespace logquake::scenario {
+namespace {
+
+std::string with_position(StepWords words, const std::optional<PartitionOffset>& position) {
+  if (position) words.add("partition", position->partition).add("offset", position->offset);
+  return words.line();
+}
+
+}  // namespace
 
 StepWords& StepWords::add(std::string_view name, std::string_view text) {
   if (text.find('"') != std::string_view::npos)
@@ -56,8 +64,34 @@ StepResult ClientSteps::consume(const std::string& group) {
   return step(StepWords("consume").add("", group).line());
 }
 
-StepResult ClientSteps::commit(const std::string& group) {
-  return step(StepWords("commit").add("", group).line());
+StepResult ClientSteps::poll(const std::string& group) {
+  return step(StepWords("poll").add("", group).line());
+}
+
+StepResult ClientSteps::commit(const std::string& group,
+                               const std::optional<PartitionOffset>& only) {
+  return step(with_position(StepWords("commit").add("", group), only));
+}
+
+StepResult ClientSteps::seek(const std::string& group, const PartitionOffset& position) {
+  return step(with_position(StepWords("seek").add("", group), position));
+}
+
+StepResult ClientSteps::begin_transaction(const std::string& topic) {
+  return step(StepWords("begin-transaction").add("", topic).line());
+}
+
+StepResult ClientSteps::send_offsets(const std::string& topic, const std::string& group,
+                                     const std::optional<PartitionOffset>& only) {
+  return step(with_position(StepWords("send-offsets").add("", topic).add("group", group), only));
+}
+
+StepResult ClientSteps::commit_transaction(const std::string& topic) {
+  return step(StepWords("commit-transaction").add("", topic).line());
+}
+
+StepResult ClientSteps::abort_transaction(const std::string& topic) {
+  return step(StepWords("abort-transaction").add("", topic).line());
 }
 
 StepResult ClientSteps::sql(const std::string& database,

@@ -57,6 +57,11 @@ struct ProduceOptions {
   std::optional<std::int64_t> count{};
 };
 
+struct PartitionOffset {
+  std::string partition;  // "orders-0"
+  std::int64_t offset = 0;
+};
+
 /// Each method throws std::invalid_argument if the scenario lacks what it names.
 class ClientSteps {
  public:
@@ -66,10 +71,20 @@ class ClientSteps {
   virtual StepResult step(std::string_view words) = 0;
 
   StepResult produce(const std::string& topic, const ProduceOptions& options = {});
-  /// Each member of the group polls for up to 5 s, and processes what it gets.
+  /// Each member of the group polls for up to 5 s. Returns every record that no earlier call has.
   StepResult consume(const std::string& group);
-  /// Each member of the group commits its position.
-  StepResult commit(const std::string& group);
+  /// Each member of the group polls and processes by itself, unless the test reads the group.
+  StepResult poll(const std::string& group);
+  /// Each member of the group commits its position, or one member commits `only`.
+  StepResult commit(const std::string& group, const std::optional<PartitionOffset>& only = {});
+  StepResult seek(const std::string& group, const PartitionOffset& position);
+  /// The topic's producer needs a transactional.id. Its sends join the transaction until it ends.
+  StepResult begin_transaction(const std::string& topic);
+  /// Adds the positions of the group's members, or `only`, to the transaction.
+  StepResult send_offsets(const std::string& topic, const std::string& group,
+                          const std::optional<PartitionOffset>& only = {});
+  StepResult commit_transaction(const std::string& topic);
+  StepResult abort_transaction(const std::string& topic);
   /// Without statements, the client runs one round of the database's workload.
   StepResult sql(const std::string& database, const std::optional<std::string>& statements = {});
   /// Runs the statements as an administrator of that server. The result's `message` is their output.

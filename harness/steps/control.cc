@@ -86,7 +86,7 @@ void Control::obey(const std::string& line, Respond respond) {
   const auto words = words_of(line);
   const auto verb = words.empty() ? "" : words.front();
   const auto rest = words.empty() ? "" : joined({words.begin() + 1, words.end()}, " ");
-  const auto now = entrance_.stage().now();
+  const auto now = entrance_.unskipped_time();
   if (verb == "status" || verb == "end") {
     respond(rest.empty() ? ControlReply{0, status()}
                          : ControlReply{bad_words,
@@ -96,7 +96,8 @@ void Control::obey(const std::string& line, Respond respond) {
     if (const auto known = condition ? check_column(*condition, sight()) : Status(); !known)
       condition = known.error();
     if (!condition) return respond({bad_words, condition.error().message});
-    waiters_.push_back({*condition, now + condition->within, std::move(respond)});
+    waiters_.push_back({*condition, now + condition->within, std::move(respond),
+                        entrance_.skipped() + condition->within});
     last_look_ = -1h;
   } else if (verb == "sleep") {
     const auto duration = parse_duration(rest);
@@ -109,6 +110,7 @@ void Control::obey(const std::string& line, Respond respond) {
   } else {
     respond(strike(line_of_words(words)));
   }
+  entrance_.allow_skip(Duration::zero());  // until attend() has seen whether a condition holds
 }
 
 ControlReply Control::strike(const std::string& line) {
@@ -118,15 +120,34 @@ ControlReply Control::strike(const std::string& line) {
       faults_in_words(line, *scenario.setup, *scenario.kit, {"status", "wait", "sleep", "end"});
   if (!faults) return {bad_words, faults.error().message};
   const auto struck = entrance_.enter({.kind = JournalEntry::Kind::fault, .text = line});
+  for (const auto& fault : *faults)
+    timed_faults_end_ =
+        std::max(timed_faults_end_, entrance_.stage().now() + sim::duration_of(fault).value_or(0s));
   return struck ? ControlReply{0, secrets_.hide(*struck)}
                 : ControlReply{did_not_come, struck.error().message};
 }
 
 void Control::attend() {
+  answer_waiters();
+  entrance_.allow_skip(room_to_skip());
+}
+
+/// `sleep` and `for=` are there to let clients feel the time.
+Duration Control::room_to_skip() const {
+  if (entrance_.stage().now() < timed_faults_end_) return {};
+  Duration room{};
+  for (const auto& waiter : waiters_) {
+    if (!waiter.condition) return {};
+    room = std::max(room, waiter.skips_until - entrance_.skipped());
+  }
+  return room;
+}
+
+void Control::answer_waiters() {
   constexpr Duration between_looks = 20ms;  // chosen: to make the tables takes its time
-  const auto now = entrance_.stage().now();
-  if (waiters_.empty() || now < last_look_ + between_looks) return;
-  last_look_ = now;
+  if (waiters_.empty() || entrance_.stage().now() < last_look_ + between_looks) return;
+  last_look_ = entrance_.stage().now();
+  const auto now = entrance_.unskipped_time();
   entrance_.note_interest();
   const bool looks =
       std::ranges::any_of(waiters_, [](const Waiter& each) { return each.condition.has_value(); });

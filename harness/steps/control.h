@@ -36,8 +36,10 @@ class Control {
  private:
   struct Waiter {
     std::optional<Condition> condition;  // nothing: only for the time to pass
+    /// As Entrance::unskipped_time(), because a condition may need a real client to act.
     Duration until{};
     Respond respond;
+    Duration skips_until{};  // as Entrance::skipped()
   };
   struct Told {
     Instant at;
@@ -46,6 +48,8 @@ class Control {
     bool is_fault = false;
   };
   ControlReply strike(const std::string& line);
+  void answer_waiters();
+  Duration room_to_skip() const;
   Sight sight() const;
   std::string status() const;
 
@@ -55,6 +59,7 @@ class Control {
   mutable LiveVerdict verdict_{entrance_.stage()};  // a cache, refreshed when it is read
   std::list<Waiter> waiters_;
   Duration last_look_{};
+  Duration timed_faults_end_{};  // as Stage::now()
   /// The trace outlives this, and listens only as long as the story lives.
   std::shared_ptr<std::deque<Told>> story_ = std::make_shared<std::deque<Told>>();
 };

@@ -44,7 +44,16 @@ void JournalFile::give_up(Duration at, const std::string& why) {
 }
 
 void Entrance::catch_up() {
-  stage_.run_to(pace_.target(stage_.now(), std::chrono::steady_clock::now(), clients_ > 0));
+  auto room = pace_.skips_waits() ? skips_until_ - skipped() : Duration::zero();
+  if (room > Duration::zero())
+    room = stage_.visitors().has_unknown_deadline()
+               ? Duration::zero()
+               : std::min(room, deadlines_.room({stage_.now(), skipped()}));
+  stage_.run_to(pace_.target(stage_.now(), std::chrono::steady_clock::now(), clients_ > 0, room));
+}
+
+void Entrance::note(const ClientDeadline& deadline) {
+  if (pace_.skips_waits()) deadlines_.note(deadline, {stage_.now(), skipped()});
 }
 
 Result<std::string> Entrance::enter(JournalEntry entry) {

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "harness/run/stage.h"
+#include "harness/steps/client_deadlines.h"
 #include "harness/steps/pace.h"
 
 namespace logquake::scenario {
@@ -50,6 +51,12 @@ class Entrance {
   Pace::RealTime next_due() const;
 
   void note_interest() { pace_.note_interest(stage_.now()); }
+  void note(const ClientDeadline& deadline);
+  /// Lets a speed that skips waits skip at most that much from now on.
+  void allow_skip(Duration length) { skips_until_ = skipped() + length; }
+  Duration skipped() const { return pace_.skipped(); }
+  /// The simulated time that the clients have seen.
+  Duration unskipped_time() const { return stage_.now() - skipped(); }
   void count_clients(std::size_t clients) { clients_ = clients; }
   std::size_t clients() const { return clients_; }
   Stage& stage() const { return stage_; }
@@ -58,6 +65,8 @@ class Entrance {
   Stage& stage_;
   JournalFile& journal_;
   Pace pace_;
+  ClientDeadlines deadlines_;
+  Duration skips_until_{};  // as skipped()
   std::size_t clients_ = 0;
 };
 

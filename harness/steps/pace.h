@@ -13,8 +13,9 @@ namespace logquake::scenario {
 struct Speed {
   std::int64_t times = 1;           // as fast as the real clock
   bool hurries_while_idle = false;  // as fast as it can while no client is connected
+  bool skips_waits = false;         // as fast as it can while somebody waits for a condition
 };
-/// "1x", "10x", "max-while-idle". Errors: invalid_argument.
+/// "1x", "10x", "max-while-idle", "max-while-waiting". Errors: invalid_argument.
 Result<Speed> parse_speed(std::string_view text);
 
 /// Pure: it is told what the real clock shows.
@@ -28,7 +29,11 @@ class Pace {
   Pace(Speed speed, RealTime start) : speed_(speed), real_(start) {}
 
   /// How far the simulation, which is at `now`, should run at once.
-  Duration target(Duration now, RealTime real, bool has_clients);
+  /// A speed that skips waits may run ahead of the real clock by `room`.
+  Duration target(Duration now, RealTime real, bool has_clients, Duration room = {});
+  /// How far that has put simulated time ahead.
+  Duration skipped() const { return skipped_; }
+  bool skips_waits() const { return speed_.skips_waits; }
   /// When that instant is due.
   RealTime due(Duration instant) const;
   /// Somebody outside has said something, or waits.
@@ -40,6 +45,7 @@ class Pace {
   RealTime real_;
   Duration simulated_{};
   Duration hurries_until_{};
+  Duration skipped_{};
   bool is_hurrying_ = false;
 };
 

@@ -23,6 +23,15 @@ TEST(Pace, DoesNotMakeUpForALongStandstill) {
   EXPECT_EQ(pace.target(reached, start + 1h + 1ms, true), reached + 1ms);
 }
 
+TEST(Pace, SkipsNoMoreThanItsRoom) {
+  Pace pace(parse_speed("max-while-waiting").value(), start);
+
+  EXPECT_EQ(pace.target(0s, start + 1ms, true), 1ms);
+  EXPECT_EQ(pace.target(1ms, start + 1ms, true, 5ms), 6ms);
+  EXPECT_EQ(pace.target(6ms, start + 3ms, true), 8ms);
+  EXPECT_EQ(pace.skipped(), 5ms);
+}
+
 TEST(Pace, HurriesOnlyWithoutClientsAndNotForEver) {
   Pace pace(parse_speed("max-while-idle").value(), start);
   pace.note_interest(0s);

@@ -49,6 +49,7 @@ std::string verdict_reply(SteppedRun& run) {
   if (is_final) {
     reply["fingerprint"] = report::hex(report.fingerprint);
     reply["discarded"] = is_discarded(report);
+    reply["depends_on_test"] = run.depends_on_test();
     reply["summary"] = json_line(summary_of_case(report, run.step_outcomes()));
   }
   reply["steps"] = run.steps();
@@ -89,12 +90,13 @@ SteppedRun& StepProtocol::current_run() {
 }
 
 std::string StepProtocol::start(const JsonRequest& request) {
-  request.allow({"scenario", "toml", "seed", "set", "forbid", "allow", "defects"});
+  request.allow({"scenario", "toml", "seed", "set", "forbid", "allow", "defects", "handlers"});
   if (request.has("scenario") == request.has("toml"))
     throw std::invalid_argument(R"(expected either "scenario" or "toml")");
   ScenarioRequest wanted{.overrides = {request.texts("set"), request.texts("defects")}};
   wanted.name = request.has("toml") ? "scenario.toml" : request.text("scenario");
   if (request.has("toml")) wanted.toml = request.text("toml");
+  if (request.has("handlers")) wanted.handlers = request.text("handlers");
   for (const auto& harm : request.texts("forbid"))
     wanted.overrides.sets.push_back(std::string(forbid_assignment) + harm);
   for (const auto& cause : request.texts("allow"))
@@ -102,6 +104,7 @@ std::string StepProtocol::start(const JsonRequest& request) {
   const auto seed = request.number("seed", 1);
   const auto scenario = or_throw(host_.load(wanted));
   run_.reset();
+  sent_ = {};
   run_.emplace(scenario, SteppedRunOptions{.seed = seed});
   const auto covers = run_->covers();
   return with_run_status({{"client_steps", run_->client_steps()},
@@ -118,15 +121,19 @@ std::string StepProtocol::step(const JsonRequest& request) {
 }
 
 std::string StepProtocol::state(const JsonRequest& request) {
-  request.allow({"logs"});
+  request.allow({"logs", "changes"});
   auto& run = current_run();
-  if (!request.has("logs") || request.flag("logs"))
-    return with_run_status(json_of(run.state()), run);
-  auto state = run.state();
-  for (auto& [name, partition] : state.partitions) {
-    for (auto& [broker, replica] : partition.replicas) replica.log.clear();
+  const auto& state = run.state();
+  const bool with_logs = !request.has("logs") || request.flag("logs");
+  if (request.flag("changes")) {
+    auto reply = json_of(without_lists(state));
+    reply["changes"] = json_of(sent_.changes_to(state, with_logs));
+    return with_run_status(std::move(reply), run);
   }
-  return with_run_status(json_of(state), run);
+  if (with_logs) return with_run_status(json_of(state), run);
+  auto rest = without_lists(state);
+  rest.tables = state.tables;
+  return with_run_status(json_of(rest), run);
 }
 
 std::string StepProtocol::save(const JsonRequest& request) {
@@ -135,7 +142,7 @@ std::string StepProtocol::save(const JsonRequest& request) {
   const bool shrinks = request.flag("shrink");
   auto& run = current_run();
   run.finish();
-  const auto saved = or_throw(host_.save(run, path, shrinks));
+  const auto saved = or_throw(host_.save(run, path, shrinks && !run.depends_on_test()));
   return printed_json(OrderedJson{
       {"path", saved.path}, {"name", saved.name}, {"steps", saved.steps}, {"text", saved.text}});
 }

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "harness/steps/state_changes.h"
 #include "harness/steps/stepped_run.h"
 
 namespace logquake::scenario {
@@ -23,6 +24,7 @@ class StepProtocol {
     std::string name;                 // a path or a library scenario
     std::optional<std::string> toml;  // the scenario's text instead
     Overrides overrides;
+    std::string handlers{};  // [[program]] tables for the test's own functions
   };
   /// A finished run, written to a file.
   struct Saved {
@@ -53,6 +55,7 @@ class StepProtocol {
 
   Host host_;
   std::optional<SteppedRun> run_;
+  SentLists sent_;
 };
 
 }  // namespace logquake::scenario

@@ -13,6 +13,7 @@
 #include "harness/scenario/first_start.h"
 #include "harness/steps/attack_schedule.h"
 #include "harness/steps/live_verdict.h"
+#include "harness/steps/open_reads.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 
@@ -95,7 +96,27 @@ class SteppedRun::Driver {
     if (step.kind == Step::Kind::fault && std::holds_alternative<sim::HealAll>(step.faults.front()))
       attack_->cancel(now);
     has_had_faults_ |= step.kind == Step::Kind::fault;
-    return on_stage([&](Stage& stage, StepPlayer& player) { return play(step, stage, player); });
+    if (auto objection = reads.objection_to(step.client); !objection.empty())
+      return StepResult{StepStatus::failed, std::move(objection)};
+    return on_stage([&](Stage& stage, StepPlayer& player) -> Result<StepResult> {
+      const auto earlier = reads.continued_by(step.client);
+      const auto is_over = [earlier] { return earlier->status != StepStatus::pending; };
+      if (earlier && is_over()) return reads.hand_over(step.client, earlier);
+      const auto running = earlier ? StepPlayer::Running{earlier, is_over} : player.begin(step);
+      if (!running) return running.error();
+      play(earlier ? Step{Step::Kind::advance, step.length} : step, *running, stage, player);
+      return reads.hand_over(step.client, running->result);
+    });
+  }
+
+  /// Only a step with a secret renews them, so that a step's cost does not grow with the run.
+  const report::Secrets& secrets_with(std::string_view words, const SteppedRun& run) {
+    if (!secrets_ || report::with_hidden_passwords(std::string(words)) != words) {
+      auto document = run.document();  // a refused step is not stored
+      document.set("refused", Value::of_text(std::string(words)));
+      secrets_ = secrets_of(document);
+    }
+    return *secrets_;
   }
 
   void keep_working(Duration length) {
@@ -142,6 +163,7 @@ class SteppedRun::Driver {
   Duration now{};
   std::optional<report::RunReport> report;
   StepOutcomes outcomes;
+  OpenReads reads;
 
  private:
   /// An attack's own estimate can be too short: a broker that restarts within its old ZooKeeper
@@ -171,23 +193,21 @@ class SteppedRun::Driver {
 
   /// A fault of the attack splits the step: `work 30s` is stored as `work 12s`, `kill broker-2`,
   /// `work 18s`. A client goes on by itself, so the rest of its step is stored as `advance`.
-  Result<StepResult> play(Step step, Stage& stage, StepPlayer& player) {
+  void play(Step step, const StepPlayer::Running& running, Stage& stage, StepPlayer& player) {
     const auto end = stage.now() + step.length;
-    auto running = player.begin(step);
-    if (!running) return running.error();
     for (;;) {
       // Stored first, so that a step which crashes the run is part of its replay.
       steps.push_back(step);
       const auto began = stage.now();
       const auto is_due = [&] { return attack_->next_due() <= stage.now() && attack_->next_due(); };
-      player.run(*running, std::min(end, attack_->next_due().value_or(end)) - began, is_due);
+      player.run(running, std::min(end, attack_->next_due().value_or(end)) - began, is_due);
       player.end(step);
-      const bool is_over = running->is_done() || stage.now() >= end;
+      const bool is_over = running.is_done() || stage.now() >= end;
       // A violation can stop the run within an instant, which a shorter step still includes.
       if (!is_over || step.only_passes_time()) steps.back().length = stage.now() - began;
       if (step.only_passes_time()) merge_last_steps();
       inject_due_faults(stage, player);
-      if (is_over || !stage.goes_on()) return *running->result;
+      if (is_over || !stage.goes_on()) return;
       if (step.kind == Step::Kind::client) step = {Step::Kind::advance};
       step.length = end - stage.now();
       if (step.kind == Step::Kind::work) (void)player.begin(step);
@@ -221,6 +241,7 @@ class SteppedRun::Driver {
 
   std::shared_ptr<AttackSchedule> attack_ = std::make_shared<AttackSchedule>();
   std::optional<StepPlayer::Running> open_work_;  // the last step, while keep_working() extends it
+  std::optional<report::Secrets> secrets_;
   bool has_had_faults_ = std::ranges::count(steps, Step::Kind::fault, &Step::kind) > 0;
 };
 
@@ -237,10 +258,8 @@ Result<StepResult> SteppedRun::try_step(std::string_view words) {
   auto result = read ? driver_->perform(step) : read.error();
   const bool is_counted = result && !step.only_passes_time() && step.kind != Step::Kind::attack;
   if (is_counted && result->is_done()) driver_->outcomes[kind_of_step(step)].clear();
+  const auto& secrets = driver_->secrets_with(words, *this);
   if (result && result->message.empty()) return result;
-  auto with_words = document();  // a refused step is not stored
-  with_words.set("refused", Value::of_text(std::string(words)));
-  const auto secrets = secrets_of(with_words);
   if (!result) return Error{result.error().code, secrets.hide(result.error().message)};
   result->message = secrets.hide(result->message);
   // After `try`, a client may be refused on purpose.
@@ -305,6 +324,8 @@ StepOutcomes SteppedRun::step_outcomes() const {
   for (const auto& [words, error] : driver_->outcomes) masked[secrets.hide(words)] = error;
   return masked;
 }
+
+bool SteppedRun::depends_on_test() const { return driver_->reads.has_test_reacted(); }
 
 report::Covers SteppedRun::covers() const { return covers_of(driver_->scenario); }
 

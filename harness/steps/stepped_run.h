@@ -90,6 +90,9 @@ class SteppedRun final : public AdminSteps {
   std::vector<std::string> steps() const;
   /// Of the caller's own steps. Steps that differ only in numbers or values count as one.
   StepOutcomes step_outcomes() const;
+  /// Whether the test has read records and then written. Only the test can shrink such steps,
+  /// because with other steps it would have written something else.
+  bool depends_on_test() const;
   /// What the scenario guesses or leaves out, and its notices.
   report::Covers covers() const;
   /// The scenario with these steps. A run of it with the same options has the same fingerprint.

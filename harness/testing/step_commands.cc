@@ -100,7 +100,8 @@ void detail::expect_scripts_pass(const Scenario& scenario, const rc::Gen<Command
     return count_for_current_test(summary_of_case(report, stepped.step_outcomes()));
   auto shrinking = options;
   if (shrinking.shrink_runs == 0) shrinking.shrink_runs = ShrinkRequest{}.most_runs;
-  if (rc::detail::configuration().testParams.disableShrinking) shrinking.shrink_runs = 0;
+  if (rc::detail::configuration().testParams.disableShrinking || stepped.depends_on_test())
+    shrinking.shrink_runs = 0;
   *drawn.failure = save_failure({stepped.document(), drawn.seed}, catalog, shrinking);
   RC_FAIL(**drawn.failure);
 }

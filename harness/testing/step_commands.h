@@ -34,7 +34,7 @@ struct StepCommand : rc::state::Command<Model, SteppedRun> {
 /// Generators of steps.
 namespace steps {
 
-/// `produce`, `consume`, `commit`, `sql` and pausing connectors, for the clients of the scenario.
+/// `produce`, `poll`, `commit`, `sql` and pausing connectors, for the clients of the scenario.
 rc::Gen<std::string> of_clients(const Scenario& scenario);
 /// `work` or `advance`, for up to 30 s.
 rc::Gen<std::string> of_time();

@@ -12,6 +12,7 @@
 #include "sim/base/text.h"
 #include "sim/trace/fact.h"
 #include "sim/trace/fact_list.h"
+#include "sim/trace/source_line.h"
 
 namespace logquake::services {
 
@@ -75,8 +76,9 @@ struct WorkEnded {
   std::string service{};
   std::string instance{};
   std::string what{};
-  std::string failure{};  // empty where it has succeeded
-  WorkRecord record{};    // not hashed
+  std::string failure{};                // empty where it has succeeded
+  WorkRecord record{};                  // not hashed
+  bool has_acknowledged_early = false;  // its C++ handler called a client after that; not hashed
   LOGQUAKE_FIELDS(service, instance, what, failure);
   std::string sentence() const {
     return failure.empty() ? format("{} is done with {}", instance, what)
@@ -205,9 +207,9 @@ struct DeviceReceived {
 };
 
 /// All that this file declares.
-using ServiceFacts =
-    sim::FactList<InstanceReady, WorkBegan, TransactionCommitted, EventSent, WorkEnded,
-                  RecordHandled, ListenerRewound, CallFailed, InstanceEvicted, Notified,
-                  PushDropped, DeviceChanged, DeviceReceived, ListenerStopped>;
+using ServiceFacts = sim::FactList<InstanceReady, WorkBegan, TransactionCommitted, EventSent,
+                                   WorkEnded, RecordHandled, ListenerRewound, CallFailed,
+                                   InstanceEvicted, Notified, PushDropped, DeviceChanged,
+                                   DeviceReceived, ListenerStopped, sim::SourceLineReached>;
 
 }  // namespace logquake::services

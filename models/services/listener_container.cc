@@ -135,7 +135,7 @@ class Container {
                                {"offset", std::to_string(record.offset.value())}});
     const auto mode = transactions_ ? AckMode::record : listener_.ack_mode;
     const bool is_manual = mode == AckMode::manual || mode == AckMode::manual_immediate;
-    work.acknowledge = [&] {
+    work.on_acknowledge = [&] {
       if (is_manual) note_done(record);
       if (mode == AckMode::manual_immediate) commit();
     };

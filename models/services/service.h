@@ -48,6 +48,7 @@ struct Listener {
   std::int64_t concurrency = 1;
   kafka::Config consumer{};
   bool acknowledges_last = false;  // the handler does nothing after it acknowledges
+  bool is_own_code = false;        // the handler is a function of the user's
   bool only_sends = false;         // the handler changes nothing outside Kafka
 
   std::string group_on(const std::string& instance) const;

@@ -8,6 +8,7 @@
 
 #include "models/services/facts.h"
 #include "sim/base/format.h"
+#include "sim/trace/source_line.h"
 
 namespace logquake::services {
 namespace {
@@ -53,12 +54,15 @@ Status Work::perform(const Handler& handler) {
   node().record(WorkBegan{service, node().name(), what_, json_of(fields), record});
   auto done = handler(*this);
   session_.reset();
-  node().record(WorkEnded{service, node().name(), what_, done ? "" : done.error().message, record});
+  node().record(WorkEnded{service, node().name(), what_, done ? "" : done.error().message, record,
+                          has_acknowledged_early_});
   return done;
 }
 
 Result<database::ResultSet> Work::sql(std::string_view statement,
-                                      const std::vector<std::string>& parameters) {
+                                      const std::vector<std::string>& parameters,
+                                      std::source_location at) {
+  record_line(at);
   if (!session_) return no_database();
   std::vector<database::Value> values;
   values.reserve(parameters.size());
@@ -83,12 +87,16 @@ Status Work::end_transaction(bool commits) {
   return {};
 }
 
-Status Work::commit() { return end_transaction(true); }
+Status Work::commit(std::source_location at) {
+  record_line(at);
+  return end_transaction(true);
+}
 
 Status Work::rollback() { return end_transaction(false); }
 
 Status Work::send(const std::string& topic, const std::optional<std::string>& key,
-                  const Fields& event) {
+                  const Fields& event, std::source_location at) {
+  record_line(at);
   return send_and_wait(instance_,
                        {.topic = topic,
                         .key = key ? std::optional(to_bytes(*key)) : std::nullopt,
@@ -97,7 +105,8 @@ Status Work::send(const std::string& topic, const std::optional<std::string>& ke
 }
 
 Status Work::send_by_outbox(const std::string& topic, const std::optional<std::string>& key,
-                            const Fields& event) {
+                            const Fields& event, std::source_location at) {
+  record_line(at);
   if (!session_ || !instance_.service.relay_every)
     return Error{ErrorCode::corrupt, "the service has no outbox"};
   const auto written = session_->execute(
@@ -106,6 +115,18 @@ Status Work::send_by_outbox(const std::string& topic, const std::optional<std::s
       {database::Value::text(topic), key ? database::Value::text(*key) : database::Value(),
        database::Value::text(json_of(event))});
   return written ? Status() : failure_of(written.error());
+}
+
+void Work::acknowledge(std::source_location at) {
+  record_line(at);
+  has_acknowledged_ = true;
+  on_acknowledge();
+}
+
+void Work::record_line(const std::source_location& at) {
+  if (!records_lines) return;
+  has_acknowledged_early_ |= has_acknowledged_;
+  node().record(sim::SourceLineReached{at.file_name(), at.line()});
 }
 
 Result<Fields> Work::call(const std::string& service, const HttpRequest& request,

@@ -5,6 +5,7 @@
 #include <functional>
 #include <optional>
 #include <set>
+#include <source_location>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -41,23 +42,29 @@ class Work {
 
   /// Each `?` takes a parameter. Outside a transaction it is committed at once. Errors: io_error.
   Result<database::ResultSet> sql(std::string_view statement,
-                                  const std::vector<std::string>& parameters = {});
+                                  const std::vector<std::string>& parameters = {},
+                                  std::source_location at = std::source_location::current());
   Status begin();
-  Status commit();
+  Status commit(std::source_location at = std::source_location::current());
   Status rollback();
 
   /// Waits for the acknowledgement; the value is `event` as JSON.
-  Status send(const std::string& topic, const std::optional<std::string>& key, const Fields& event);
+  Status send(const std::string& topic, const std::optional<std::string>& key, const Fields& event,
+              std::source_location at = std::source_location::current());
   /// Writes it into the service's outbox, within the transaction.
   Status send_by_outbox(const std::string& topic, const std::optional<std::string>& key,
-                        const Fields& event);
+                        const Fields& event,
+                        std::source_location at = std::source_location::current());
   Result<Fields> call(const std::string& service, const HttpRequest& request,
                       const CallOptions& options = {});
   /// To the devices that are connected to this very instance.
   void emit(const std::string& audience, const std::string& id);
   Status push(const std::string& audience, const std::string& id, const PushOptions& options = {});
   /// For the manual modes of a listener.
-  std::function<void()> acknowledge = [] {};
+  void acknowledge(std::source_location at = std::source_location::current());
+  std::function<void()> on_acknowledge = [] {};
+  /// The handler is the user's C++, so each call records its source line.
+  bool records_lines = false;
   /// The producer of a transactional listener, which send() then uses.
   kafka::Producer* transaction = nullptr;
 
@@ -65,11 +72,14 @@ class Work {
   Status perform(const Handler& handler);
 
  private:
+  void record_line(const std::source_location& at);
   Status end_transaction(bool commits);
 
   ServiceInstance& instance_;
   std::string what_;
   std::optional<scheduling::ConnectionPool::Session> session_;
+  bool has_acknowledged_ = false;
+  bool has_acknowledged_early_ = false;
 };
 
 /// Sends a record, and waits for its acknowledgement.

@@ -13,6 +13,12 @@ void ClientTask::note_error(const std::string& error) {
   if (result.message.empty()) result.message = error;
 }
 
+void ClientTask::abandon(const std::string& client) {
+  note_error(client + " died");
+  if (returns_unread) return end_part();
+  result.status = StepStatus::failed;
+}
+
 void ClientInbox::add(std::shared_ptr<ClientTask> task) {
   task->add_part();
   tasks_.push_back(std::move(task));
@@ -42,10 +48,7 @@ ClientTurns::~ClientTurns() {
   if (inbox_ == nullptr) return;
   inbox_->signal_ = nullptr;
   if (task_) inbox_->tasks_.push_front(task_);
-  for (const auto& task : std::exchange(inbox_->tasks_, {})) {
-    task->note_error(node_.name() + " died");
-    task->result.status = StepStatus::failed;
-  }
+  for (const auto& task : std::exchange(inbox_->tasks_, {})) task->abandon(node_.name());
 }
 
 void ClientTurns::begin() {
@@ -66,7 +69,9 @@ bool ClientTurns::next(const std::function<void()>& on_idle) {
       inbox_->tasks_.pop_front();
       return true;
     }
-    const auto works = [this] { return inbox_->is_working_ && has_rounds_left(); };
+    const auto works = [this] {
+      return inbox_->is_working_ && !inbox_->is_read_by_test && has_rounds_left();
+    };
     if (works() && node_.now() >= next_due_) {
       inbox_->was_used_ = true;
       break;

@@ -6,9 +6,11 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "harness/scenario/step.h"
 #include "harness/scenario/step_result.h"
+#include "models/client/consumer.h"
 #include "scenarios/common/progress.h"
 #include "sim/base/bytes.h"
 #include "sim/schedule/sync.h"
@@ -18,6 +20,13 @@ namespace logquake::scenario {
 inline std::optional<std::string> optional_text(const std::optional<Bytes>& bytes) {
   return bytes ? std::optional<std::string>(text_of(*bytes)) : std::nullopt;
 }
+
+/// What a member of a group has read.
+struct MemberPositions {
+  kafka::ConsumerGroupMetadata membership{};
+  std::vector<kafka::TopicPartition> assignment{};
+  kafka::Offsets offsets{};  // after the last polled record of each assigned partition
+};
 
 /// One step on its way through the clients. It is done when all its parts are: each client that
 /// takes it is one, and so is each record that awaits its acknowledgement.
@@ -30,8 +39,14 @@ class ClientTask {
   /// The first error becomes the result's message.
   void note_error(const std::string& error);
 
+  /// The client's process has died. Only a step that returns records waits for the other clients.
+  void abandon(const std::string& client);
+
   const ClientCall step;
   const Instant began;
+  /// The offsets that the step commits, sends or seeks to. They are read when the step begins.
+  std::vector<MemberPositions> positions{};
+  bool returns_unread = false;  // see ClientInbox::unread
   StepResult result{.status = StepStatus::pending};
 
  private:
@@ -47,6 +62,13 @@ class ClientInbox {
   void wake();
   /// Whether the client was ever asked to do anything.
   bool was_used() const { return was_used_; }
+
+  /// The test reads this consumer's group, so the consumer polls only in `consume` steps.
+  bool is_read_by_test = false;
+  /// Holds the records that the consumer has polled outside `consume`. The next one returns them.
+  std::optional<std::vector<ClientRecord>> unread{};
+  /// A running consumer sets it.
+  std::function<MemberPositions()> positions{};
 
  private:
   friend class ClientTurns;

@@ -96,6 +96,7 @@ logquake_library(kafka_system
     workloads/avro_values.cc
     workloads/consume_load.cc
     workloads/consume_workload.cc
+    workloads/consumer_steps.cc
     workloads/final_read.cc
     workloads/produce_load.cc
     workloads/produce_workload.cc
@@ -109,6 +110,7 @@ target_sources(logquake_interpreters PRIVATE
   wire/authorization.cc
   wire/broker_security.cc
   wire/kafka_exchange.cc
+  wire/request_deadlines.cc
   wire/kafka_protocol.cc
   wire/old_records.cc)
 

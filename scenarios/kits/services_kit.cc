@@ -34,4 +34,10 @@ std::unique_ptr<Kit> services_kit(const OwnCode& code) {
   return services_kit_of(kafka_systems(), application_systems(code), &real_kafka());
 }
 
+Catalog catalog_with(const OwnCode& code) {
+  Catalog catalog;
+  catalog.add(services_kit(code));
+  return catalog;
+}
+
 }  // namespace logquake::scenario

@@ -4,6 +4,7 @@
 
 #include <memory>
 
+#include "harness/scenario/catalog.h"
 #include "harness/scenario/kit.h"
 #include "scenarios/services/plan/apps_plan.h"
 #include "scenarios/streams/plan/streams_plan.h"
@@ -17,5 +18,8 @@ struct OwnCode {
 };
 
 std::unique_ptr<Kit> services_kit(const OwnCode& code = {});
+
+/// Returns a catalog with only that kit. It must outlive its scenarios.
+Catalog catalog_with(const OwnCode& code);
 
 }  // namespace logquake::scenario

@@ -126,6 +126,7 @@ const PlannedConnectors& PlatformSetup::connectors() const { return connectors_i
 void PlatformSetup::finish(Problems& problems) {
   for (const auto& part : shared_->parts) part->finish(problems);
   shared_->pipeline = read_pipeline(plan(), connectors(), *shared_->databases, shared_->parts);
+  shared_->plan.groups_read_by_test = groups_read_by_test(plan(), *pipeline());
 }
 
 report::PipelineView PlatformSetup::pipeline_view(const Value& document) const {

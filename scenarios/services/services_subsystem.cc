@@ -20,6 +20,7 @@
 #include "scenarios/services/world/apps_world.h"
 #include "sim/base/format.h"
 #include "sim/base/phrase.h"
+#include "sim/trace/source_line.h"
 
 namespace logquake::scenario {
 namespace {
@@ -51,6 +52,27 @@ std::vector<std::string> read_expected_rows(TableReader& table) {
     rows.push_back(is_number ? std::to_string(row.integer()) : row.text());
   }
   return rows;
+}
+
+/// Kills a user's function between two of its calls, or freezes it there beyond its session.
+void add_handler_attacks(const std::string& service, FaultTargets& targets) {
+  const auto at_a_call = [service](AttackScript& script, sim::Fault fault) {
+    script.on({std::string(sim::SourceLineReached::kind), service}, 0s, std::move(fault));
+    script.chains.back().chain.on->occurrence = static_cast<int>(script.random.between(1, 5));
+  };
+  const auto kill = [at_a_call](AttackScript& script) {
+    const auto downtime = script.span(200ms, 2s);
+    at_a_call(script, sim::ProcessCrash{"teller"});
+    script.then(downtime, sim::Restart{"teller"});
+    return downtime;
+  };
+  const auto freeze = [at_a_call](AttackScript& script) -> Duration {
+    at_a_call(script, sim::Pause{"teller", script.random.chance({1, 2}) ? 18s : 53s});
+    return 18s;
+  };
+  // Chosen: as for programs, about two in three attacks are then aimed at the handler.
+  targets.attacks.push_back({kill, 50});
+  targets.attacks.push_back({freeze, 10});
 }
 
 class AppsPart : public Part {
@@ -148,6 +170,8 @@ class AppsPart : public Part {
         if (service.is_transactional()) targets.moments.push_back({event, service.name});
       }
       targets.attacks.push_back(kill_at(std::move(work)));
+      if (std::ranges::any_of(service.listeners, &services::Listener::is_own_code))
+        add_handler_attacks(service.name, targets);
     }
   }
 

@@ -57,6 +57,8 @@ struct KafkaPlan {
   /// The scenario has `steps`: its clients act only when a step tells them to.
   bool is_stepped = false;
   std::vector<ledger::LeadsTo> leads_to{};
+  /// Only the test's own steps can carry what these groups read to the target of a `leads-to`.
+  std::set<std::string> groups_read_by_test{};
   std::map<std::string, std::string>
       option_tables{};  // that have each server's settings: "database.0"
 

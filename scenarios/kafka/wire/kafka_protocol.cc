@@ -17,6 +17,7 @@
 #include "scenarios/common/served_facts.h"
 #include "scenarios/kafka/wire/authorization.h"
 #include "scenarios/kafka/wire/kafka_exchange.h"
+#include "scenarios/kafka/wire/request_deadlines.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -33,10 +34,11 @@ kafka::Release with_adapter_apis(kafka::Release release) {
 class KafkaInterpreter : public Interpreter {
  public:
   KafkaInterpreter(kafka::Release release, std::shared_ptr<BrokerSecurity> security,
-                   Advertise advertise)
+                   Duration consumer_session, Advertise advertise)
       : release_(with_adapter_apis(std::move(release))),
         security_(std::move(security)),
         sasl_(security_->sasl_server(release_.is_kafka_4())),
+        consumer_session_(consumer_session),
         advertise_(std::move(advertise)) {}
 
   std::size_t on_bytes(ByteView bytes, Passage& passage) override {
@@ -60,7 +62,13 @@ class KafkaInterpreter : public Interpreter {
     answer_what_is_whole(passage);
   }
 
+  void on_end(Passage& passage) override {
+    for (const auto& each : open_)
+      passage.deadlines.push_back(produce_deadline(ClientDeadline::Change::end, each.correlation));
+  }
+
   bool awaits_answer() const override { return !open_.empty(); }
+  bool names_deadlines() const override { return true; }
 
  private:
   struct Open {
@@ -143,6 +151,11 @@ class KafkaInterpreter : public Interpreter {
     }
     has_asked_for_ids_ = false;
     client_ = request->client_id;
+    passage.deadlines = deadlines_in(request->body, consumer_session_);
+    if (const auto* produce = request->body.as<kafka::ProduceRequest>();
+        produce != nullptr && produce->acks != 0)
+      passage.deadlines.push_back(produce_deadline(
+          ClientDeadline::Change::renew, request->correlation_id, produce->timeout_ms * 1ms));
     auto exchange = exchange_in(release_, *request, ids_, advertise_);
     if (!exchange) {
       passage.hang_up = exchange.error().message;
@@ -212,6 +225,13 @@ class KafkaInterpreter : public Interpreter {
     answer_what_is_whole(passage);
   }
 
+  ClientDeadline produce_deadline(ClientDeadline::Change change, kafka::CorrelationId request,
+                                  Duration timeout = {}) const {
+    // Only this connection's address tells it from another one of the same client.
+    return {change, "produce " + client_,
+            format("{}/{}", static_cast<const void*>(this), request.value()), timeout};
+  }
+
   void state_acknowledged(const kafka::ProduceResponse& response, Passage& passage) const {
     for (const auto& topic : response.responses) {
       for (const auto& each : topic.partition_responses) {
@@ -243,8 +263,11 @@ class KafkaInterpreter : public Interpreter {
           send_frame(body.as<kafka::SaslAuthenticateResponse>()->auth_bytes, passage);
         continue;
       }
-      if (const auto* produced = body.as<kafka::ProduceResponse>())
+      if (const auto* produced = body.as<kafka::ProduceResponse>()) {
         state_acknowledged(*produced, passage);
+        passage.deadlines.push_back(
+            produce_deadline(ClientDeadline::Change::end, first.correlation));
+      }
       // Clients read this error in version 0, whatever they asked for (K-API-18).
       const auto* versions = body.as<kafka::ApiVersionsResponse>();
       const bool is_rejected =
@@ -268,6 +291,7 @@ class KafkaInterpreter : public Interpreter {
   const kafka::Release release_;
   std::shared_ptr<BrokerSecurity> security_;
   kafka::SaslServer sasl_;
+  Duration consumer_session_;
   Advertise advertise_;
   std::string client_;  // as it calls itself
   TopicIds ids_;
@@ -285,14 +309,15 @@ std::unique_ptr<Interpreter> kafka_interpreter_for(kafka::Release release, Adver
   return secured_kafka_interpreter(
       std::move(release),
       std::make_shared<BrokerSecurity>(PropertiesText(), std::make_shared<ClusterSecurity>()),
-      std::move(advertise));
+      default_consumer_session, std::move(advertise));
 }
 
 std::unique_ptr<Interpreter> secured_kafka_interpreter(kafka::Release release,
                                                        std::shared_ptr<BrokerSecurity> security,
+                                                       Duration consumer_session,
                                                        Advertise advertise) {
   return std::make_unique<KafkaInterpreter>(std::move(release), std::move(security),
-                                            std::move(advertise));
+                                            consumer_session, std::move(advertise));
 }
 
 }  // namespace logquake::scenario

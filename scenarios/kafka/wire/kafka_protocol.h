@@ -12,9 +12,12 @@ namespace logquake::scenario {
 /// Advertises and accepts the API versions of `release`, which must be the broker's.
 std::unique_ptr<Interpreter> kafka_interpreter_for(kafka::Release release, Advertise advertise);
 
-/// The same with SASL and ACLs.
+inline constexpr Duration default_consumer_session = 45s;
+
+/// The same with SASL, ACLs and the broker's group.consumer.session.timeout.ms.
 std::unique_ptr<Interpreter> secured_kafka_interpreter(kafka::Release release,
                                                        std::shared_ptr<BrokerSecurity> security,
+                                                       Duration consumer_session,
                                                        Advertise advertise);
 
 }  // namespace logquake::scenario

@@ -4,7 +4,7 @@
 #include <map>
 #include <utility>
 
-#include "scenarios/common/client_inbox.h"
+#include "scenarios/kafka/workloads/consumer_steps.h"
 #include "scenarios/kafka/workloads/transaction_loop.h"
 #include "sim/base/format.h"
 #include "sim/schedule/sync.h"
@@ -178,24 +178,6 @@ std::shared_ptr<Backlog> begin_worker(sim::Node& node, const ConsumeWorkload& wo
   return backlog;
 }
 
-/// Commits what has been processed, so it waits for a background thread first.
-void commit_for_step(sim::Node& node, WorkloadConsumer& consumer, const Progress& progress,
-                     ClientTask& task) {
-  while (progress.is_processing) node.sleep_for(10ms);
-  if (const auto committed = consumer.commit({}); !committed)
-    task.note_error(to_string(committed.error()));
-}
-
-/// Adds the records to the step's result. True when a member has got some, or the time is over.
-bool ends_consume_step(sim::Node& node, const PolledRecords& records, ClientTask& task) {
-  constexpr Duration timeout = 5s;  // chosen: a new group gets its partitions after 3 s
-  for (const auto& each : records)
-    task.result.records.push_back({to_string(each.partition), each.offset.value(),
-                                   optional_text(each.record.key),
-                                   optional_text(each.record.value)});
-  return !task.result.records.empty() || node.simulation().now() >= task.began + timeout;
-}
-
 }  // namespace
 
 sim::Program consume_client(ConsumeWorkload workload, std::shared_ptr<Progress> progress) {
@@ -252,12 +234,12 @@ sim::Program consume_client(ConsumeWorkload workload, std::shared_ptr<Progress> 
       if (!backlog) progress->is_processing = false;
     };
     ClientTurns turns(node, *progress, {});
+    ConsumerSteps steps(node, *progress, consumer);
     for (bool has_turn = false;;) {
       // When the steps are over it polls freely, so that the run can check what the group reads.
       if (progress->inbox && !std::exchange(has_turn, true)) turns.next();
       const auto task = turns.task();
-      if (task && task->step.verb == "commit") {
-        commit_for_step(node, *consumer, *progress, *task);
+      if (task && steps.perform(*task)) {
         turns.end_round();
         has_turn = false;
         continue;
@@ -272,7 +254,7 @@ sim::Program consume_client(ConsumeWorkload workload, std::shared_ptr<Progress> 
       // What no retry mends ends the application, and its supervisor starts it again.
       if (!records) node.exit(format("poll: {}", to_string(records.error())));
       progress->done_so_far += static_cast<std::int64_t>(records->size());
-      has_turn = task && !ends_consume_step(node, *records, *task);
+      has_turn = steps.deliver(*records, task.get());
       if (!records->empty()) process(*records);
       if (progress->inbox && !has_turn) turns.end_round();
     }

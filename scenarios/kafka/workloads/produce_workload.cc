@@ -108,10 +108,12 @@ class ProducingClient {
     if (!progress_->is_stopped) transactions_.init(*producer_);
     created_ = node_.now();
     // An open transaction would time out while the client waits for the next step.
-    const std::function<void()> commit = [this] { transactions_.end(*producer_, true); };
+    const std::function<void()> commit = [this] { end_own_transaction(true); };
     for (; turns_.next(commit); turns_.end_round()) {
       while (is_exiting_) node_.sleep_for(1h);
-      if (turns_.task()) {
+      if (turns_.task() && turns_.task()->step.verb != "produce") {
+        transaction_step(*turns_.task());
+      } else if (turns_.task()) {
         send_step(turns_.task());
       } else {
         send_own_round();
@@ -119,7 +121,7 @@ class ProducingClient {
         if (workload_.awaits_sends) sends_->ended.wait_until([this] { return sends_->open == 0; });
       }
     }
-    commit();
+    transactions_.end(*producer_, !is_in_test_transaction_);
     producer_->flush();
     progress_->is_finished = true;
     for (;;) node_.sleep_for(1h);
@@ -158,12 +160,12 @@ class ProducingClient {
     const auto earlier = number_++;
     if (earlier % workload_.per_transaction == 0) {
       const auto ended = earlier / workload_.per_transaction;
-      transactions_.end(*producer_,
-                        workload_.abort_every == 0 || ended % workload_.abort_every != 0);
+      end_own_transaction(workload_.abort_every == 0 || ended % workload_.abort_every != 0);
     }
     if (workload_.burst > 0 && earlier > 0 && earlier % workload_.burst == 0)
       rest(node_, *progress_, workload_.pause);
-    if (workload_.life > Duration::zero() && node_.now() - created_ >= workload_.life) {
+    if (workload_.life > Duration::zero() && !is_in_test_transaction_ &&
+        node_.now() - created_ >= workload_.life) {
       producer_->close();
       producer_ = clients_->producer(workload_.config);
       transactions_.init(*producer_);
@@ -210,11 +212,39 @@ class ProducingClient {
     return records;
   }
 
-  /// With a transactional.id, the records of one step are one transaction.
+  void end_own_transaction(bool commits) {
+    if (!is_in_test_transaction_) transactions_.end(*producer_, commits);
+  }
+
+  void transaction_step(ClientTask& task) {
+    const auto& verb = task.step.verb;
+    if (is_in_test_transaction_ == (verb == "begin-transaction"))
+      return task.note_error(is_in_test_transaction_ ? "a transaction is already open"
+                                                     : "no transaction is open");
+    if (verb == "begin-transaction") {
+      end_own_transaction(true);
+      transactions_.begin(*producer_);
+      is_in_test_transaction_ = true;
+    } else if (verb == "send-offsets") {
+      for (const auto& member : task.positions) {
+        if (member.offsets.empty()) continue;
+        const auto sent =
+            producer_->model()->send_offsets_to_transaction(member.offsets, member.membership);
+        if (!sent) task.note_error(to_string(sent.error()));
+      }
+    } else {
+      is_in_test_transaction_ = false;
+      const bool commits = verb == "commit-transaction";
+      if (transactions_.end(*producer_, commits) != commits)
+        task.note_error("the transaction was aborted: " + progress_->trouble);
+    }
+  }
+
+  /// With a transactional.id, the records of one step are one transaction, unless a step began one.
   void send_step(const std::shared_ptr<ClientTask>& task) {
     const auto count = task->step.options.find("count");
     auto rounds = count == task->step.options.end() ? 1 : *parse_number<int>(count->second);
-    transactions_.end(*producer_, true);
+    end_own_transaction(true);
     transactions_.begin(*producer_);
     for (; rounds > 0; --rounds) {
       ++number_;
@@ -223,7 +253,8 @@ class ProducingClient {
       if (records.empty()) task->note_error(progress_->trouble);  // it does not fit its schema
       for (auto& record : records) send_for(task, std::move(record));
     }
-    if (transactions_.is_used() && !transactions_.end(*producer_, true)) {
+    if (transactions_.is_used() && !is_in_test_transaction_ &&
+        !transactions_.end(*producer_, true)) {
       task->note_error("the transaction was aborted: " + progress_->trouble);
       task->result.records.clear();
     }
@@ -257,6 +288,7 @@ class ProducingClient {
   Instant created_{};        // the producer
   std::int64_t number_ = 0;  // of the current round
   bool is_exiting_ = false;
+  bool is_in_test_transaction_ = false;  // `begin-transaction` began it, and only a step commits it
 };
 
 }  // namespace

@@ -79,6 +79,7 @@ class ModelledProducer : public WorkloadProducer {
   kafka::Outcome<> end_transaction(bool commits) override {
     return commits ? producer_.commit_transaction() : producer_.abort_transaction();
   }
+  kafka::Producer* model() override { return &producer_; }
 
  private:
   kafka::Producer producer_;

@@ -45,6 +45,8 @@ class WorkloadProducer {
   virtual kafka::Outcome<> send_offsets(const kafka::Offsets& offsets,
                                         WorkloadConsumer& consumer) = 0;
   virtual kafka::Outcome<> end_transaction(bool commits) = 0;
+  /// Returns null for a real library.
+  virtual kafka::Producer* model() { return nullptr; }
 };
 
 /// Creates the clients of one process, and must outlive them. The settings must be valid.

@@ -202,6 +202,11 @@ class Matching {
           count(result_.flow, *early);
           continue;
         }
+        if (is_left_by_test(*input)) {
+          count(result_.flow, {Column::removed, causes::run_ended,
+                               Phrase("the test ended before it committed their offsets")});
+          continue;
+        }
         ++result_.missing.all;
         if (input->at > due_until_) {
           --result_.flow.total;
@@ -270,6 +275,14 @@ class Matching {
                       cite(*end, proof));
     }
     invented_.add(std::move(shown), proof);
+  }
+
+  bool is_left_by_test(const Item& input) const {
+    if (input.fates == nullptr || (*input.fates)[input.record] != Fate::in_log) return false;
+    const auto& records = input.fates->records();
+    const auto committed = sources_.committed_by_test.find(records.name);
+    return committed != sources_.committed_by_test.end() &&
+           records[input.record].offset >= committed->second;
   }
 
   /// A program may hold what it has committed, in a file for example, until `within` is over.

@@ -28,6 +28,9 @@ struct LeadsToResult {
   bool has_inputs = true;
 };
 
+/// Has the offset for each partition that a group of KafkaPlan::groups_read_by_test reads.
+using CommittedByTest = std::map<kafka::TopicPartition, std::int64_t>;
+
 struct LeadsToSources {
   const ClusterSettings& cluster;
   const std::vector<RecordFates>& fates;
@@ -37,6 +40,7 @@ struct LeadsToSources {
   Instant now;
   bool has_settled = false;
   sim::Simulation& simulation;
+  const CommittedByTest& committed_by_test;
 
   bool has_programs() const { return !programs.processes().all().empty(); }
 };

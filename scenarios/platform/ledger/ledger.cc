@@ -10,6 +10,7 @@
 #include "scenarios/platform/ledger/leads_to_verdict.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
 #include "sim/base/ascii.h"
+#include "sim/base/contains.h"
 #include "sim/base/phrase.h"
 #include "sim/base/properties_text.h"
 #include "sim/base/setting_values.h"
@@ -272,7 +273,7 @@ std::vector<report::Flow> Ledger::flows(bool has_settled) {
   };
   for (const auto& leads : leads_to_)
     all.push_back(judge(leads, {plan_.cluster, fates, databases_, readers_, programs_,
-                                simulation_.now(), has_settled, simulation_})
+                                simulation_.now(), has_settled, simulation_, committed_by_test_})
                       .flow);
   std::set<std::string> absorbed;
   add(connector_flows(fates, has_settled).flows(absorbed));
@@ -306,6 +307,18 @@ std::vector<report::Flow> Ledger::flows(bool has_settled) {
 
 void Ledger::start_load() { load_began_ = simulation_.now(); }
 
+void Ledger::end_steps(const ClusterView& cluster) {
+  for (const auto& group : plan_.consume) {
+    const auto& name = group.workload.config.at("group.id");
+    if (!plan_.groups_read_by_test.contains(name)) continue;
+    for (const auto& [partition, state] : cluster.partitions()) {
+      if (!contains(group.workload.topics, partition.topic)) continue;
+      auto& committed = committed_by_test_[partition];
+      committed = std::max(committed, cluster.committed(name, partition).value());
+    }
+  }
+}
+
 std::vector<report::Timing> Ledger::timings(const std::vector<report::Flow>& last_flows) {
   const auto now = simulation_.now();
   auto all = topics_.timings(now);
@@ -327,8 +340,9 @@ std::vector<LeadsToResult> Ledger::judge_leads_to(bool has_settled) {
   if (leads_to_.empty()) return results;
   const auto fates = fates_now();
   for (const auto& leads : leads_to_)
-    results.push_back(judge(leads, {plan_.cluster, fates, databases_, readers_, programs_,
-                                    simulation_.now(), has_settled, simulation_}));
+    results.push_back(
+        judge(leads, {plan_.cluster, fates, databases_, readers_, programs_, simulation_.now(),
+                      has_settled, simulation_, committed_by_test_}));
   return results;
 }
 

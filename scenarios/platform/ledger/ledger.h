@@ -12,6 +12,7 @@
 #include "scenarios/connect/ledger/connector_flows.h"
 #include "scenarios/connect/views/obstacles.h"
 #include "scenarios/database/ledger/replica_flows.h"
+#include "scenarios/kafka/views/cluster_view.h"
 #include "scenarios/platform/ledger/leads_to_flow.h"
 
 namespace logquake::scenario::ledger {
@@ -42,6 +43,8 @@ class Ledger {
   /// Before the run has settled, this changes nothing.
   std::vector<report::Flow> flows(bool has_settled);
   void start_load();
+  /// Notes what the test has committed. The catch-up that follows reads the rest without the test.
+  void end_steps(const ClusterView& cluster);
   std::vector<report::Timing> timings(const std::vector<report::Flow>& last_flows);
   /// Sources without a table and sinks without a record, as flows that are not checked.
   std::vector<report::Flow> idle_connectors() const;
@@ -74,6 +77,7 @@ class Ledger {
   std::optional<traffic::MissingOutputs> missing_outputs_;  // until a log or a table changes
   std::shared_ptr<const Obstacles> obstacles_;
   std::vector<LeadsTo> leads_to_;
+  CommittedByTest committed_by_test_;
   std::set<std::string> followed_;
   std::map<std::string, report::Flow> retired_;  // by topic
   std::string operator_sql_;                     // in lower case

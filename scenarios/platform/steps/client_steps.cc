@@ -28,7 +28,13 @@ struct Verb {
 constexpr auto platform_verb_table = std::to_array<Verb>({
     {"produce", "key count", VerbText::optional},
     {"consume", "", VerbText::none},
-    {"commit", "", VerbText::none},
+    {"poll", "", VerbText::none},
+    {"commit", "partition offset", VerbText::none},
+    {"seek", "partition offset", VerbText::none},
+    {"begin-transaction", "", VerbText::none},
+    {"send-offsets", "group partition offset", VerbText::none},
+    {"commit-transaction", "", VerbText::none},
+    {"abort-transaction", "", VerbText::none},
     {"sql", "", VerbText::optional},
     {"pause-connector", "", VerbText::none},
     {"resume-connector", "", VerbText::none},
@@ -107,6 +113,29 @@ bool copies_records(const std::string& group, const KafkaPlan& plan) {
   });
 }
 
+Status check_position(const ClientCall& step) {
+  const auto& options = step.options;
+  if (step.verb != "seek" && !options.contains("partition") && !options.contains("offset"))
+    return {};
+  if (position_in(step)) return {};
+  return step_refusal("expected a partition and an offset, as in partition=orders-0 offset=5");
+}
+
+Result<StepClients> transaction_clients(const ClientCall& step, const KafkaPlan& plan) {
+  auto clients = workload_clients(ClientKind::producer, step.subject, plan);
+  if (!clients) return clients;
+  const auto& workload = plan.produce[clients->numbers.front()];
+  if (!workload.config.contains("transactional.id"))
+    return step_refusal(
+        format("the producer of {} has no transactional.id in its `properties`", workload.topic));
+  if (step.verb != "send-offsets") return clients;
+  if (!step.options.contains("group")) return step_refusal("expected group=GROUP");
+  if (workload.real) return step_refusal("only a modelled producer can send offsets");
+  const auto members = members_of(step.options.at("group"), plan);
+  if (!members) return members.error();
+  return clients;
+}
+
 Result<StepClients> group_clients(const ClientCall& step, const KafkaPlan& plan) {
   auto clients = workload_clients(ClientKind::consumer, step.subject, plan);
   if (clients && step.verb == "commit" &&
@@ -138,10 +167,28 @@ std::vector<std::string> platform_verbs() {
   return names;
 }
 
+Result<StepClients> members_of(const std::string& group, const KafkaPlan& plan) {
+  return workload_clients(ClientKind::consumer, group, plan);
+}
+
+std::optional<kafka::Offsets> position_in(const ClientCall& step) {
+  const auto option = [&step](const char* name) {
+    return step.options.contains(name) ? step.options.at(name) : "";
+  };
+  const auto partition = kafka::parse_topic_partition(option("partition"));
+  const auto offset = parse_number<std::int64_t>(option("offset"));
+  if (!partition || !offset || *offset < 0) return std::nullopt;
+  return kafka::Offsets{{*partition, {kafka::Offset{*offset}}}};
+}
+
 Result<StepClients> clients_for(const ClientCall& step, const KafkaPlan& plan) {
   if (const auto form = check_form(step); !form) return form.error();
   if (step.verb == "produce") return workload_clients(ClientKind::producer, step.subject, plan);
-  if (step.verb == "consume" || step.verb == "commit") return group_clients(step, plan);
+  if (const auto position = check_position(step); !position) return position.error();
+  if (step.verb == "consume" || step.verb == "poll" || step.verb == "commit" || step.verb == "seek")
+    return group_clients(step, plan);
+  if (step.verb.ends_with("-transaction") || step.verb == "send-offsets")
+    return transaction_clients(step, plan);
   if (step.verb == "sql" && !step.text)
     return workload_clients(ClientKind::sql, step.subject, plan);
   if (step.verb == shell_verb || step.verb == query_verb) {
@@ -171,7 +218,8 @@ std::vector<std::string> usual_client_steps(const KafkaPlan& plan) {
     }
   }
   for (const auto& group : subjects_of(ClientKind::consumer, plan)) {
-    add("consume", group);
+    if (plan.groups_read_by_test.contains(group)) continue;
+    add("poll", group);
     if (!copies_records(group, plan)) add("commit", group);
   }
   for (const auto& connector : plan.operations.names) {

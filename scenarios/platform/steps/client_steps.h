@@ -2,10 +2,12 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "harness/scenario/step.h"
+#include "models/client/consumer.h"
 #include "scenarios/common/plan/kafka_plan.h"
 
 namespace logquake::scenario {
@@ -24,6 +26,11 @@ struct StepClients {
 
 /// Errors: invalid_argument, with what the scenario has instead.
 Result<StepClients> clients_for(const ClientCall& step, const KafkaPlan& plan);
+
+/// The consumers of a group, or the one on a node. Errors: invalid_argument.
+Result<StepClients> members_of(const std::string& group, const KafkaPlan& plan);
+/// Reads the options `partition` and `offset`. Returns nothing unless both are valid.
+std::optional<kafka::Offsets> position_in(const ClientCall& step);
 
 /// As SteppedSetup::client_steps(). Invariant: clients_for() accepts each.
 std::vector<std::string> usual_client_steps(const KafkaPlan& plan);

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <tuple>
 #include <vector>
@@ -27,11 +28,15 @@ class ReplicaContents {
     std::size_t batches = 0;
     sim::EventId first{};  // the events that appended them
     sim::EventId last{};
+    /// The positions in the log of each producer's open transaction.
+    std::map<kafka::ProducerId, std::vector<std::size_t>> open{};
+  };
+  struct Batch {
+    std::vector<PlatformState::LogRecord> records;
+    std::optional<kafka::ProducerId> transaction;
   };
   /// By partition, base offset and digest: followers store the same bytes as their leader.
-  std::map<std::tuple<kafka::TopicPartition, kafka::Offset, std::uint32_t>,
-           std::vector<PlatformState::LogRecord>>
-      batches_;
+  std::map<std::tuple<kafka::TopicPartition, kafka::Offset, std::uint32_t>, Batch> batches_;
   std::map<std::pair<kafka::TopicPartition, kafka::BrokerId>, Copied> copied_;
 };
 

@@ -10,13 +10,18 @@
 #include "scenarios/kafka/wire/kafka_protocol.h"
 #include "scenarios/zookeeper/wire/zookeeper_door.h"
 #include "sim/base/format.h"
+#include "sim/base/text.h"
 
 namespace logquake::scenario {
 namespace {
 
 Door kafka_door(const sim::Address& broker, int number, const KafkaPlan& plan,
                 const std::shared_ptr<ClusterSecurity>& shared) {
-  const auto security = std::make_shared<BrokerSecurity>(plan.properties_of_broker(number), shared);
+  const auto properties = plan.properties_of_broker(number);
+  const auto security = std::make_shared<BrokerSecurity>(properties, shared);
+  const auto session_ms =
+      parse_number<int>(properties.values()["group.consumer.session.timeout.ms"]);
+  const Duration session = session_ms ? *session_ms * 1ms : default_consumer_session;
   std::string example = "kcat -b {host}:{port} -L";
   if (const auto& config = security->config(); !config.allows_anonymous) {
     example += format(
@@ -25,7 +30,8 @@ Door kafka_door(const sim::Address& broker, int number, const KafkaPlan& plan,
         config.mechanisms.begin()->first);
   }
   return {broker, "kafka", 9092,
-          std::bind_front(secured_kafka_interpreter, plan.cluster.release, security), example};
+          std::bind_front(secured_kafka_interpreter, plan.cluster.release, security, session),
+          example};
 }
 
 auto http_door_of(const std::string& node, bool takes_any_type) {

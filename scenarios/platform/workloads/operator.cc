@@ -13,6 +13,7 @@
 #include "models/connect/worker/rest.h"
 #include "sim/base/format.h"
 #include "sim/base/phrase.h"
+#include "sim/base/text.h"
 
 namespace logquake::scenario {
 namespace {
@@ -322,6 +323,12 @@ void prepare_coordinators(sim::Node& terminal, const KafkaPlan& plan,
       }
     }
   }
+  // The first group of a real client would otherwise wait until the offsets topic is created.
+  const auto replicas = plan.broker_settings.find("offsets.topic.replication.factor");
+  const auto needed =
+      replicas == plan.broker_settings.end() ? 3 : parse_number<int>(replicas->second);
+  if (plan.is_served && groups.empty() && needed <= plan.operations.brokers)
+    groups[std::string(operator_node)];
   terminal.spawn("warm-up", [&terminal, &plan, progress, groups, missing, has_transactions] {
     Operator(terminal, plan.operations, *progress)
         .prepare_coordinators(groups, missing, has_transactions);

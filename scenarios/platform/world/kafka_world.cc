@@ -145,6 +145,7 @@ void KafkaWorld::start_load() {
   if (is_complete()) {
     ledger_->start_load();
     CompositeWorld::start_load();
+    if (steps_) steps_->start_load();
   } else {
     unready_ = cluster_.never_ready(*operator_);
   }
@@ -162,6 +163,7 @@ void KafkaWorld::healed(const std::set<std::string>& gone) {
   };
   CompositeWorld::healed(gone);
   if (steps_) steps_->healed();
+  ledger_->end_steps(cluster_.view());
   if (!unready_) cluster_.add_final_reader(*this);
 }
 

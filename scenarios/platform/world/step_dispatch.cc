@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/phrase.h"
 #include "sim/base/text.h"
@@ -13,9 +14,58 @@ Loads StepDispatch::loads_of(StepClients::Kind kind) const {
   return kind == StepClients::Kind::consumer ? cluster_.consumers() : stores_.clients();
 }
 
+void StepDispatch::start_load() {
+  if (plan_.has_former_defaults) return;
+  for (const auto& load : cluster_.consumers()) load->inbox->unread.emplace();
+  for (const auto& group : plan_.groups_read_by_test)
+    leave_to_test(members_of(group, plan_).value());
+}
+
+void StepDispatch::leave_to_test(const StepClients& members) const {
+  for (const auto number : members.numbers)
+    cluster_.consumers().at(number)->inbox->is_read_by_test = true;
+}
+
+Status StepDispatch::aim(ClientTask& task, StepClients& clients) const {
+  const auto& step = task.step;
+  const auto position = position_in(step);
+  const bool sends_offsets = step.verb == "send-offsets";
+  if (!position && !sends_offsets) return {};
+  const auto& group = sends_offsets ? step.options.at("group") : step.subject;
+  const auto members = members_of(group, plan_).value();
+  for (const auto number : members.numbers) {
+    const auto& positions = cluster_.consumers().at(number)->inbox->positions;
+    if (!positions) continue;
+    auto member = positions();
+    if (!position) {
+      task.positions.push_back(std::move(member));
+    } else if (contains(member.assignment, position->begin()->first)) {
+      member.offsets = *position;
+      task.positions = {std::move(member)};
+      if (!sends_offsets) clients.numbers = {number};
+    }
+  }
+  if (!task.positions.empty()) return {};
+  return Error{ErrorCode::not_found,
+               position
+                   ? format("no modelled member of {} is assigned {}; `consume` joins the group",
+                            group, position->begin()->first)
+                   : format("every member of {} is down", group)};
+}
+
 std::shared_ptr<const StepResult> StepDispatch::begin(const ClientCall& step) {
-  const auto clients = clients_for(step, plan_).value();
+  auto clients = clients_for(step, plan_).value();
   const auto task = std::make_shared<ClientTask>(step, simulation_.now());
+  if (const auto aimed = aim(*task, clients); !aimed)
+    return std::make_shared<StepResult>(StepStatus::failed, aimed.error().message);
+  task->returns_unread = step.verb == "consume" && !plan_.has_former_defaults;
+  if (task->returns_unread) leave_to_test(clients);
+  if (step.verb == "poll") {
+    std::erase_if(clients.numbers, [this](std::size_t number) {
+      return cluster_.consumers().at(number)->inbox->is_read_by_test;
+    });
+    if (clients.numbers.empty()) return std::make_shared<StepResult>();
+  }
   std::vector<std::string> down;
   for (const auto number : clients.numbers) {
     const auto* node = simulation_.find_node(clients.node(number));

@@ -21,6 +21,8 @@ class StepDispatch {
                const StoreWorlds& stores)
       : simulation_(simulation), plan_(plan), cluster_(cluster), stores_(stores) {}
 
+  /// Call it once the clients exist.
+  void start_load();
   // As in SteppedWorld.
   std::shared_ptr<const StepResult> begin(const ClientCall& step);
   void set_working(bool is_working);
@@ -34,6 +36,10 @@ class StepDispatch {
   std::optional<std::vector<Phrase>> idle_writers() const;
 
  private:
+  void leave_to_test(const StepClients& members) const;
+  /// Gives the task its offsets, and leaves a step for one partition to the member that has it.
+  /// Errors: not_found.
+  Status aim(ClientTask& task, StepClients& clients) const;
   Loads writers() const;
   Loads loads_of(StepClients::Kind kind) const;
 

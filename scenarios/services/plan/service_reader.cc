@@ -11,6 +11,7 @@
 
 #include "models/database/values/engine_kind.h"
 #include "models/services/script.h"
+#include "models/services/work.h"
 #include "scenarios/common/database_users.h"
 #include "scenarios/common/nodes.h"
 #include "scenarios/common/settings_text.h"
@@ -106,8 +107,12 @@ class ServiceReader {
     if (name) {
       std::vector<std::string> known;
       for (const auto& [each, handler] : handlers_) {
-        if (each == *name) return handler;
         known.push_back(each);
+        if (each != *name) continue;
+        return [own = handler](services::Work& work) {
+          work.records_lines = true;
+          return own(work);
+        };
       }
       table.fail("handler",
                  format("this program has no handler \"{}\"{}", *name, suggestion(*name, known)));
@@ -149,6 +154,7 @@ class ServiceReader {
     if (listener.topics.empty()) table.fail("topics", "expected the topics to consume");
     if (kafka_.cluster.brokers == 0) table.fail("topics", "a listener needs a [cluster]");
     listener.handler = read_handler(table, service, true);
+    listener.is_own_code = table.has("handler") && !kafka_.has_former_defaults;
     const auto steps = services::Script::parse(table.placed_text("do").text).steps;
     const auto acknowledgement = std::ranges::find(steps, services::ScriptStep::Kind::acknowledge,
                                                    &services::ScriptStep::kind);

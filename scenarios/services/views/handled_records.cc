@@ -9,11 +9,17 @@ namespace logquake::scenario {
 HandledRecords::HandledRecords(const AppsPlan& plan) {
   for (const auto& service : plan.services) {
     for (const auto& listener : service.listeners) {
-      if (listener.ack_mode != services::AckMode::manual_immediate || !listener.acknowledges_last)
+      if (listener.ack_mode != services::AckMode::manual_immediate ||
+          !(listener.acknowledges_last || listener.is_own_code))
         continue;
-      for (const auto& node : service.nodes()) groups_.emplace(node, listener.group_on(node));
+      for (const auto& node : service.nodes())
+        groups_.emplace(node, Group{service.name, listener.group_on(node)});
     }
   }
+}
+
+void HandledRecords::forget(const std::string& service) {
+  std::erase_if(groups_, [&service](const auto& each) { return each.second.service == service; });
 }
 
 std::optional<services::RecordHandled> HandledRecords::on_fact(const sim::TraceEvent& event) {
@@ -35,7 +41,9 @@ std::optional<services::RecordHandled> HandledRecords::on_fact(const sim::TraceE
     return std::nullopt;
   } else if (const auto* began = event.as<services::WorkBegan>()) {
     for (auto [each, end] = groups_.equal_range(began->instance); each != end; ++each)
-      open_[{each->second, began->what}] = {began->service};
+      open_[{each->second.name, began->what}] = {began->service};
+  } else if (const auto* ended = event.as<services::WorkEnded>()) {
+    if (ended->has_acknowledged_early) forget(ended->service);
   } else if (const auto* committed = event.as<kafka::OffsetCommitted>()) {
     return committed_up_to(*committed);
   } else if (const auto* set = event.as<kafka::client::PositionSet>()) {

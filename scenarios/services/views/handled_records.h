@@ -14,6 +14,7 @@ namespace logquake::scenario {
 
 /// Under MANUAL_IMMEDIATE a handler blocks in its acknowledgement. If that is its last step and the
 /// process dies there, the record is handled and committed, but no RecordHandled follows.
+/// A C++ handler is taken to acknowledge last until the run shows it to go on after that.
 class HandledRecords {
  public:
   explicit HandledRecords(const AppsPlan& plan);
@@ -28,7 +29,13 @@ class HandledRecords {
     bool is_returned = false;
   };
 
-  std::multimap<std::string, std::string> groups_;  // of such listeners, by instance
+  struct Group {
+    std::string service;
+    std::string name;
+  };
+  void forget(const std::string& service);
+
+  std::multimap<std::string, Group> groups_;  // of such listeners, by instance
   std::map<Key, Open> open_;
 };
 

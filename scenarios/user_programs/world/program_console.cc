@@ -1,14 +1,31 @@
 #include "scenarios/user_programs/world/program_console.h"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "reports/plain_text.h"
 #include "scenarios/user_programs/facts.h"
 #include "scenarios/user_programs/views/assertion_line.h"
 #include "sim/base/ascii.h"
+#include "sim/base/text.h"
+#include "sim/trace/source_line.h"
 
 namespace logquake::scenario {
+namespace {
+
+/// The libraries' handlers print "logquake-line FILE:LINE".
+std::optional<sim::SourceLineReached> source_line_in(std::string_view line) {
+  constexpr std::string_view tag = "logquake-line ";
+  if (!line.starts_with(tag)) return std::nullopt;
+  line.remove_prefix(tag.size());
+  const auto colon = line.rfind(':');
+  const auto number = parse_number<std::int64_t>(line.substr(colon + 1));
+  if (!number || colon == std::string_view::npos) return std::nullopt;
+  return sim::SourceLineReached{std::string(line.substr(0, colon)), *number};
+}
+
+}  // namespace
 
 Status ProgramConsole::write(bool is_stderr, std::string_view bytes) {
   constexpr std::size_t longest = 1 << 20;  // chosen; a longer line becomes several
@@ -30,6 +47,10 @@ Status ProgramConsole::end_line(bool is_stderr) {
   auto line = std::exchange(unfinished_[is_stderr], {});
   if (line.ends_with('\r')) line.pop_back();
   if (line.empty()) return {};
+  if (const auto reached = source_line_in(line)) {
+    node_.record(*reached);
+    return {};
+  }
   // No regular expression matches a text that is not UTF-8, such as a log line in EUC-KR.
   if (std::ranges::any_of(line, [](char byte) { return (byte & 0x80) != 0; }))
     line = report::readable(line);

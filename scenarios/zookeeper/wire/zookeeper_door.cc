@@ -34,6 +34,9 @@ class ZookeeperInterpreter : public Interpreter {
       passage.tell(view_of(answer->text));
     } else if (const auto* response = message.as<ConnectResponse>()) {
       passage.tell(framed(encode(*response, knows_read_only_)));
+      session_ = "ZooKeeper session " + hex_of(response->session);
+      passage.deadlines.push_back(
+          {ClientDeadline::Change::renew, session_, "", response->timeout * 1ms});
     } else if (const auto* event = message.as<WatchEvent>()) {
       passage.tell(framed(encode(*event)));
     } else if (const auto* reply = message.as<Reply>()) {
@@ -78,6 +81,9 @@ class ZookeeperInterpreter : public Interpreter {
       passage.inward.emplace_back(std::move(frame->request));
     } else if (auto request = zookeeper::decode_request(body)) {
       asked_.push_back({request->xid, request->op()});
+      const bool ends = request->op() == zookeeper::OpCode::close_session;
+      passage.deadlines.push_back(
+          {ends ? ClientDeadline::Change::end : ClientDeadline::Change::renew, session_});
       passage.inward.emplace_back(std::move(*request));
     } else {
       passage.hang_up = format("a request of {} bytes, too few for a header", body.size());
@@ -85,6 +91,7 @@ class ZookeeperInterpreter : public Interpreter {
   }
 
   std::deque<Asked> asked_;
+  std::string session_;
   bool has_greeted_ = false;
   bool has_said_word_ = false;
   bool knows_read_only_ = false;

@@ -1,0 +1,85 @@
+#include "harness/shrink/handler_log.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <ranges>
+
+#include "reports/plain_text.h"
+#include "sim/base/format.h"
+#include "sim/base/setting_values.h"
+#include "sim/trace/kernel_facts.h"
+#include "sim/trace/source_line.h"
+
+namespace logquake::scenario {
+namespace {
+
+/// Returns "billing.py:14  consumer.commit()", or only the place if the file cannot be read.
+std::string quoted_source(const std::filesystem::path& file, std::int64_t line) {
+  std::ifstream source(file);
+  std::string text;
+  for (auto left = line; left > 0; --left) {
+    if (!std::getline(source, text)) return format("{}:{}", file.filename().string(), line);
+  }
+  return format("{}:{}  {}", file.filename().string(), line, trimmed_value(text));
+}
+
+std::string timed_line(Instant at, std::string_view text) {
+  return format("{:>8}  {}", report::seconds_text(at), text);
+}
+
+}  // namespace
+
+void HandlerLog::on_event(const sim::TraceEvent& event) {
+  const auto entry = [&event](std::string text, std::int64_t line = 0) {
+    return Entry{event.id, event.at, std::string(event.node_name), std::move(text), line};
+  };
+  if (const auto* reached = event.as<sim::SourceLineReached>()) {
+    source_lines_.push_back(entry(reached->file, reached->line));
+  } else if (event.kind() == "program.output") {
+    output_.push_back(entry(event.sentence()));
+  } else if (event.as<sim::NodeCrashed>() != nullptr || event.as<sim::NodePaused>() != nullptr ||
+             event.as<sim::NodeExited>() != nullptr || event.as<sim::NodeLostPower>() != nullptr) {
+    interruptions_.push_back(entry(event.sentence()));
+  }
+}
+
+std::vector<std::string> HandlerLog::lines_before(sim::EventId event,
+                                                  const std::string& node) const {
+  constexpr std::size_t most = 3;
+  std::vector<std::string> lines;
+  for (const auto& each : source_lines_ | std::views::reverse) {
+    if (each.id > event || each.node != node) continue;
+    lines.insert(lines.begin(),
+                 timed_line(each.at, format("{}: {}", node, quoted_source(each.text, each.line))));
+    if (lines.size() == most) break;
+  }
+  return lines;
+}
+
+std::vector<std::string> HandlerLog::source_lines(const report::RunReport& report) const {
+  constexpr std::size_t most = 8;
+  std::vector<std::string> all;
+  for (const auto& each : interruptions_) {
+    const auto lines = lines_before(each.id, each.node);
+    if (lines.empty() || all.size() >= most) continue;
+    all.insert(all.end(), lines.begin(), lines.end());
+    all.push_back(timed_line(each.at, each.text));
+  }
+  if (!all.empty() || report.violations.empty() || report.violations.front().facts.empty())
+    return all;
+  const auto last = std::ranges::max(report.violations.front().facts);
+  const auto after = std::ranges::upper_bound(source_lines_, last, {}, &Entry::id);
+  return after == source_lines_.begin() ? all : lines_before(last, (after - 1)->node);
+}
+
+std::vector<std::string> HandlerLog::output() const {
+  constexpr std::size_t most = 8;
+  std::vector<std::string> lines;
+  for (const auto& each :
+       output_ | std::views::drop(output_.size() - std::min(most, output_.size())))
+    lines.push_back(timed_line(each.at, format("{} {}", each.node, each.text)));
+  return lines;
+}
+
+}  // namespace logquake::scenario
