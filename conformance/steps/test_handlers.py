@@ -1,12 +1,15 @@
 """Python functions as programs of a property. benchmarks/handlers runs the mistakes under more seeds."""
+import contextlib
 import os
 import pathlib
 import re
 import shutil
 import sys
+import time
 
 import logquake
 import pytest
+from confluent_kafka import Producer
 from conftest import HERE, LOGQUAKE, ROOT, run
 
 BILLING = ROOT / "examples/property-tests/billing.toml"
@@ -67,6 +70,14 @@ async def broken(platform):
     raise ValueError(os.environ["WHY"])
 
 
+@logquake.handler
+def sender(platform):
+    producer = Producer({"bootstrap.servers": platform.bootstrap_servers})
+    producer.produce("payments", b"{}")
+    producer.poll()
+    time.sleep(3600)
+
+
 def test_a_handler_that_raises_fails_with_its_log_and_without_passwords():
     with pytest.raises(logquake.RunFailed) as failure, \
             logquake.SteppedRun(BILLING, handlers=[broken.with_env(WHY="no such account")],
@@ -89,6 +100,15 @@ def test_a_handler_does_not_allow_the_programs_of_its_scenario():
 def test_a_handler_that_cannot_start_names_the_portable_example():
     with pytest.raises(logquake.StepError, match="test_portable.py"):
         logquake.SteppedRun(BILLING, handlers=[logquake.handler(command=[str(pathlib.Path("missing").absolute())])(broken.function)])
+
+
+def test_a_handler_has_the_documented_metrics_of_programs():
+    documented = set(re.findall(r"^\| `(\w+_program_\w+)` \|", (ROOT / "docs/metrics.md").read_text(), re.MULTILINE))
+    with contextlib.closing(logquake.SteppedRun(BILLING, handlers=[sender])) as stepped:
+        stepped.advance(10)
+        metrics = stepped.state().metrics
+    assert {name for name in metrics if "_program_" in name and "{" not in name} == documented
+    assert metrics['logquake_program_batches_acknowledged_total{program="sender"}'] == 2
 
 
 def test_a_closure_is_refused():

@@ -44,14 +44,15 @@ def billing(platform):
 def receipts(platform):
     servers = {"bootstrap.servers": platform.bootstrap_servers}
     producer = Producer(servers | {"transactional.id": socket.gethostname(), "transaction.timeout.ms": 10000})
-    producer.init_transactions()
+    # Each call has a timeout, because librdkafka 2.17 can wait for ever after all brokers have restarted.
+    producer.init_transactions(30)
     sender = Producer(servers | {"enable.idempotence": True}) if BUG == "plain-send" else producer
     for consumer, record in records_of(platform):
         producer.begin_transaction()
         sender.produce("receipts", record.value())
-        sender.flush()
-        producer.send_offsets_to_transaction(consumer.position(consumer.assignment()), consumer.consumer_group_metadata())
-        producer.commit_transaction()
+        assert sender.flush(30) == 0
+        producer.send_offsets_to_transaction(consumer.position(consumer.assignment()), consumer.consumer_group_metadata(), 30)
+        producer.commit_transaction(30)
 
 
 class Mistake(PlatformMachine):

@@ -37,10 +37,8 @@ std::optional<bool> holds(Op comparison, std::optional<int> order) {
                     : comparison == Op::greater || comparison == Op::greater_equal;
 }
 
-bool is_before(const Value& one, const Value& other) { return order_of(one, other) < 0; }
-
 /// Values of different kinds compare after a conversion, which gives no total order.
-Subquery::SortedValues sorted_values(const std::vector<Row>& rows) {
+Subquery::SortedValues sorted_values(const std::vector<Row>& rows, const auto& is_before) {
   Subquery::SortedValues sorted;
   for (const Row& row : rows) {
     if (row.front().is_null()) {
@@ -251,7 +249,10 @@ class Evaluation {
     }
     if (node.op == Op::any && node.comparison == Op::equal && !node.subquery->is_correlated) {
       auto& sorted = node.subquery->sorted;
-      if (!sorted) sorted = sorted_values(rows);
+      const auto is_before = [this](const Value& one, const Value& other) {
+        return compare(one, other) < 0;
+      };
+      if (!sorted) sorted = sorted_values(rows, is_before);
       if (from_top(0).is_null()) return replace(1, rows.empty() ? Value::boolean(false) : Value());
       if (!sorted->values.empty() && sorted->values.front().kind() == from_top(0).kind()) {
         const bool is_found = std::ranges::binary_search(sorted->values, from_top(0), is_before);

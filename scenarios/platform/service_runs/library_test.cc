@@ -85,12 +85,12 @@ TEST(ServicesLibrary, NoticesAJobThatIsLate) {
 }
 
 TEST(ServicesKit, ListsEveryFactOfItsModels) {
-  EXPECT_EQ(
-      sim::kinds_of(facts_of(application_systems())),
-      declared_fact_kinds({"models/streams", "models/queue", "models/scheduling", "models/services",
-                           "scenarios/streams", "scenarios/queue", "scenarios/services",
-                           "scenarios/user_programs", "scenarios/program_traffic",
-                           "scenarios/real_database", "scenarios/operations"}));
+  EXPECT_EQ(sim::kinds_of(facts_of(application_systems())),
+            declared_fact_kinds({"models/streams", "models/queue", "models/scheduling",
+                                 "models/services", "scenarios/streams", "scenarios/queue",
+                                 "scenarios/services", "scenarios/user_programs",
+                                 "scenarios/program_traffic", "scenarios/real_database",
+                                 "scenarios/operations", "sim/trace/source_line.h"}));
   EXPECT_EQ(sim::without_sentence(facts_of(application_systems())), Texts());
 }
 
