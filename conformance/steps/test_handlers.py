@@ -7,10 +7,11 @@ import shutil
 import sys
 import time
 
-import logquake
 import pytest
 from confluent_kafka import Producer
 from conftest import HERE, LOGQUAKE, ROOT, run
+
+import logquake
 
 BILLING = ROOT / "examples/property-tests/billing.toml"
 PYTEST = [sys.executable, "-m", "pytest", "-p", "logquake.pytest_plugin", "--hypothesis-seed=1"]

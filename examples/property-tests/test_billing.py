@@ -1,10 +1,11 @@
 """See docs/property-tests.md."""
 import json
 
-import logquake
 import psycopg2
 from confluent_kafka import Consumer
 from logquake.stateful import PlatformMachine
+
+import logquake
 
 
 @logquake.handler

@@ -60,15 +60,18 @@ std::vector<std::string> HandlerLog::lines_before(sim::EventId event,
 std::vector<std::string> HandlerLog::source_lines(const report::RunReport& report) const {
   constexpr std::size_t most = 8;
   std::vector<std::string> all;
-  for (const auto& each : interruptions_) {
-    const auto lines = lines_before(each.id, each.node);
-    if (lines.empty() || all.size() >= most) continue;
-    all.insert(all.end(), lines.begin(), lines.end());
-    all.push_back(timed_line(each.at, each.text));
+  for (const auto& each : interruptions_ | std::views::reverse) {
+    auto lines = lines_before(each.id, each.node);
+    if (lines.empty()) continue;
+    lines.push_back(timed_line(each.at, each.text));
+    all.insert(all.begin(), lines.begin(), lines.end());
+    if (all.size() >= most) break;
   }
-  if (!all.empty() || report.violations.empty() || report.violations.front().facts.empty())
-    return all;
-  const auto last = std::ranges::max(report.violations.front().facts);
+  if (!all.empty() || source_lines_.empty()) return all;
+  const auto& violations = report.violations;
+  const auto last = violations.empty() || violations.front().facts.empty()
+                        ? source_lines_.back().id
+                        : std::ranges::max(violations.front().facts);
   const auto after = std::ranges::upper_bound(source_lines_, last, {}, &Entry::id);
   return after == source_lines_.begin() ? all : lines_before(last, (after - 1)->node);
 }

@@ -14,8 +14,8 @@ class HandlerLog {
   void on_event(const sim::TraceEvent& event);
 
   bool has_source_lines() const { return !source_lines_.empty(); }
-  /// The last source lines before each fault that hit a handler. Without such a fault, those before
-  /// the violation's last event.
+  /// The source lines before the last faults that hit a handler. Without such a fault, those before
+  /// the violation's last event, or before the end.
   std::vector<std::string> source_lines(const report::RunReport& report) const;
   /// The last lines that the programs printed.
   std::vector<std::string> output() const;

@@ -1,13 +1,15 @@
 """A handler with the mistake that $BUG names. test_handlers.py and benchmarks/handlers run this file."""
+import faulthandler
 import json
 import os
 import socket
 
-import logquake
 import psycopg2
 from confluent_kafka import Consumer, Producer
 from hypothesis import settings
 from logquake.stateful import PlatformMachine
+
+import logquake
 
 BUG = os.environ["BUG"]
 
@@ -44,15 +46,17 @@ def billing(platform):
 def receipts(platform):
     servers = {"bootstrap.servers": platform.bootstrap_servers}
     producer = Producer(servers | {"transactional.id": socket.gethostname(), "transaction.timeout.ms": 10000})
-    # Each call has a timeout, because librdkafka 2.17 can wait for ever after all brokers have restarted.
     producer.init_transactions(30)
     sender = Producer(servers | {"enable.idempotence": True}) if BUG == "plain-send" else producer
     for consumer, record in records_of(platform):
+        # librdkafka 2.17 can hang in send_offsets_to_transaction after all brokers have restarted, despite its timeout.
+        faulthandler.dump_traceback_later(60, exit=True)
         producer.begin_transaction()
         sender.produce("receipts", record.value())
         assert sender.flush(30) == 0
         producer.send_offsets_to_transaction(consumer.position(consumer.assignment()), consumer.consumer_group_metadata(), 30)
         producer.commit_transaction(30)
+        faulthandler.cancel_dump_traceback_later()
 
 
 class Mistake(PlatformMachine):
