@@ -112,6 +112,7 @@ std::map<std::string, std::string> exemptions() {
       {"only the gossip example sends datagrams; the kernel's properties draw these",
        "fault=datagram_corruption, fault=datagram_duplication, fault=datagram_loss, "
        "fault=datagram_reordering"},
+      {"drawn faults end by their own `for`", "fault=heal_link"},
       {"a new group could never start", "/auto.offset.reset=none"},
       {"only one value is modelled", "/quote.sql.identifiers"},
   };

@@ -33,7 +33,7 @@ using FaultKinds =
                  Bridge, HubOnly, Flapping, DatagramLoss, DatagramDuplication, DatagramReordering,
                  DatagramCorruption, FailSync, DiskFull, SlowDisk, FailWrite, StallDisk, TornWrite,
                  BitRot, LostWrite, MisdirectedWrite, ClockStep, ClockDrift, ClockOffset,
-                 ClockSmear, Invoke, HealAll, Hold, HalfOpen>;
+                 ClockSmear, Invoke, HealAll, Hold, HalfOpen, HealLink>;
 
 /// One of them: to visit and to ask as the variant that it is. Copied and destroyed in fault.cc
 /// alone: a file that instantiates that for all kinds takes seconds longer to compile.

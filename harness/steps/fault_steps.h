@@ -304,6 +304,10 @@ class FaultSteps : public ClientSteps {
   StepResult half_open(const std::string& source, const std::string& destination, const std::optional<Duration>& duration = {}) {
     return step(StepWords("half-open").add("from", source).add("to", destination).add("for", duration).line());
   }
+  /// Ends the stalls, drops and partitions between two nodes, in both directions.
+  StepResult heal_link(const std::string& source, const std::string& destination) {
+    return step(StepWords("heal-link").add("from", source).add("to", destination).line());
+  }
 };
 
 }  // namespace logquake::scenario

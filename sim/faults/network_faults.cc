@@ -96,6 +96,15 @@ Phrase HealNetwork::sentence() const { return Phrase("the network heals"); }
 
 void HealNetwork::strike(const FaultContext& context) const { context.network().heal_all(); }
 
+Phrase HealLink::sentence() const { return Phrase("the link between {} and {} heals", from, to); }
+
+void HealLink::strike(const FaultContext& context) const {
+  context.pairs(from, to, [&](NodeId one, NodeId other) {
+    context.network().heal(one, other);
+    context.network().heal(other, one);
+  });
+}
+
 std::optional<FieldTrouble> OddLatency::trouble() const {
   switch (latency.distribution) {
     case Distribution::exponential:

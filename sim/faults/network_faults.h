@@ -117,6 +117,20 @@ struct HealNetwork {
   void strike(const FaultContext& context) const;
 };
 
+/// Ends the stalls, drops and partitions between two nodes, in both directions.
+struct HealLink {
+  static constexpr std::string_view key = "heal_link";
+  static constexpr FaultTraits traits{.key = key, .family = FaultFamily::network};
+  Target from, to;
+  template <class Io>
+  void io(Io& io) {
+    io(field::Sender("from"), from);
+    io(field::Receiver("to"), to);
+  }
+  Phrase sentence() const;
+  void strike(const FaultContext& context) const;
+};
+
 /// The latency of each message is drawn from another distribution.
 struct OddLatency {
   static constexpr std::string_view key = "latency";

@@ -446,6 +446,14 @@ std::vector<std::pair<NodeId, NodeId>> Network::blocked() {
   return directions;
 }
 
+std::vector<std::pair<NodeId, NodeId>> Network::connected() const {
+  std::vector<std::pair<NodeId, NodeId>> ends;
+  for (const auto& pair : all_pairs_) {
+    if (pair.in_use) ends.emplace_back(pair.ends[0].node->id(), pair.ends[1].node->id());
+  }
+  return ends;
+}
+
 void Network::heal_all() {
   ++healings_;
   for (auto& each : links_.all()) change(each, [](LinkFaults& faults) { faults = LinkFaults(); });

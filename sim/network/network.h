@@ -54,6 +54,8 @@ class Network {
   void heal_all();
   /// The directions through which nothing comes now, as (from, to).
   std::vector<std::pair<NodeId, NodeId>> blocked();
+  /// Returns the two ends of each open connection.
+  std::vector<std::pair<NodeId, NodeId>> connected() const;
   /// How often all was healed: faults that come and go stop when this changes.
   std::int64_t healings() const { return healings_; }
   /// All connections between the two machines break at once, and both ends notice.

@@ -199,6 +199,17 @@ TEST(Partitions, ThatOverlapEndOnTheirOwn) {
   EXPECT_TRUE(world.hears("a-2", "a-1"));
 }
 
+TEST(Partitions, HealOnOneLinkInBothDirections) {
+  NetworkWorld world;
+  world.strike(Isolate{"a-1", 10s});
+
+  world.strike(HealLink{"a-1", "a-2"});
+
+  EXPECT_TRUE(world.hears("a-2", "a-1"));
+  EXPECT_TRUE(world.hears("a-1", "a-2"));
+  EXPECT_FALSE(world.hears("a-3", "a-1"));
+}
+
 TEST(Partitions, ThatWereHealedDoNotEndThoseThatCameLater) {
   NetworkWorld world;
   world.strike(Isolate{"a-1", 2s});
