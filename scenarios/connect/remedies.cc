@@ -12,6 +12,7 @@
 #include "scenarios/connect/plan/placed_connector.h"
 #include "scenarios/connect/plan/workers_debezium.h"
 #include "scenarios/connect/postgres_excuses.h"
+#include "scenarios/database/excuses.h"
 #include "scenarios/database/plan/database_trial.h"
 #include "scenarios/kafka/excuses.h"
 #include "sim/base/contains.h"
@@ -91,7 +92,7 @@ class ConnectRemedies {
                 Phrase("Tasks then also move during a worker's restart."));
     }
     for (const auto& server : sections(document_, "database")) {
-      if (is({excuses::lost_position}) &&
+      if (has_lost_position(symptom_) &&
           server.number("binlog_expire_logs_seconds", 604800) < 604800)
         server.set(next(), "binlog_expire_logs_seconds", "604800");
     }
@@ -162,10 +163,25 @@ class ConnectRemedies {
         source.number("timestamp.delay.interval.ms", 0) < 10000)
       source.set(next(Phrase("The delay must be longer than your longest transaction.")),
                  "timestamp.delay.interval.ms", "10000");
+    if (source.has("schema.history.internal.kafka.topic")) fix_capture(source);
     const auto history = source.settings.value("schema.history.internal.kafka.topic");
     if (!history.empty() && (is({excuses::lost_schema_history}) ||
                              (is({excuses::acks_1}) && concerns(symptom_, "topic", history))))
       source.set(next(), "schema.history.internal.producer.acks", "all");
+  }
+
+  void fix_capture(const Section& source) {
+    const bool skips_changes = source.has("predicates") || source.has("table.include.list") ||
+                               source.has("table.exclude.list");
+    if (has_lost_position(symptom_) && skips_changes &&
+        source.number("heartbeat.interval.ms", 0) == 0)
+      source.set(next(Phrase("Heartbeats advance the stored position while no change is sent.")),
+                 "heartbeat.interval.ms", "1000");
+    if (has_lost_position(symptom_) && symptom_.kind == report::HarmKind::outage)
+      source.set(next(Phrase("A new snapshot sends every row again, but not the deletes and "
+                             "intermediate versions of the gap.")),
+                 "snapshot.mode", "when_needed");
+    if (is({causes::snapshot_mode})) source.set(next(), "snapshot.mode", "initial");
   }
 
   void fix_generic_sink(const Section& sink) {
@@ -243,6 +259,11 @@ class ConnectRemedies {
 };
 
 }  // namespace
+
+bool has_lost_position(const Symptom& symptom) {
+  return has_cause(symptom, {excuses::lost_position, excuses::purged_binary_log}) ||
+         symptom.cause == excuses::lost_position.allowed_by;  // of a failed task
+}
 
 std::vector<Remedy> of_connect(const Value& document, const Pipeline& pipeline,
                                const Symptom& symptom) {

@@ -11,6 +11,9 @@ namespace logquake::scenario::remedies {
 std::vector<Remedy> of_connect(const Value& document, const Pipeline& pipeline,
                                const Symptom& symptom);
 
+/// Whether the cause is a binary log that no longer has a connector's position.
+bool has_lost_position(const Symptom& symptom);
+
 /// The part of those that is about replication slots and publications.
 std::vector<Remedy> of_postgres_cdc(const Value& document, const Symptom& symptom);
 

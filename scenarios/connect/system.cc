@@ -122,6 +122,10 @@ const char* connect_explanation(const Symptom& symptom) {
   if (remedies::has_cause(symptom, {excuses::unseen_update}))
     return "Polling for updates needs a NOT NULL column with ON UPDATE CURRENT_TIMESTAMP. "
            "Log-based CDC needs none.";
+  if (remedies::has_lost_position(symptom))
+    return "Keep the binary log for longer than the connector's longest stop. A restart fails "
+           "again unless it takes a new snapshot (snapshot.mode=when_needed), which misses the "
+           "deletes of the gap.";
   if (remedies::has_cause(symptom, {excuses::failed_task, causes::start_without_server}))
     return "Connect does not restart a FAILED task. Monitor the tasks' status, and restart them.";
   if (remedies::has_cause(symptom, {causes::unsynchronized_slot}))
