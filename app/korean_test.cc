@@ -248,12 +248,12 @@ TEST_F(KoreanRuns, HaveWordsForWhatLessonsFind) {
 
 TEST_F(KoreanRuns, HaveWordsForWhatRandomFaultsDoToThePlaygroundsPresets) {
   int harms = 0;
-  for (const auto* preset : {"replication", "groups", "cdc", "kraft", "zookeeper"}) {
+  for (const auto* preset : {"replication", "groups", "cdc", "kraft", "zones", "zookeeper"}) {
     const auto scenario = load_scenario(
         format("{}/reports/page/src/play/presets/{}.toml", LOGQUAKE_SOURCE_DIR, preset), catalog_,
         {.sets = {"length=40s", "faults.mix=aimed, crash, partition"}}, problems_);
     ASSERT_TRUE(scenario) << problems_.to_text();
-    for (std::uint64_t seed = 1; seed <= 6; ++seed) {
+    for (std::uint64_t seed = 1; seed <= 10; ++seed) {
       const auto report = run(*scenario, {.seed = seed}).report;
       harms += static_cast<int>(report::explanations_of(report).size());
       add(*scenario, report);

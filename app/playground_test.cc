@@ -11,6 +11,7 @@
 #include "reports/html/deflate.h"
 #include "scenarios/kits/services_kit.h"
 #include "scenarios/platform/kafka_kit.h"
+#include "scenarios/zookeeper/zookeeper_kit.h"
 #include "sim/base/base64.h"
 #include "sim/base/format.h"
 #include "sim/testing/scratch_folder.h"
@@ -30,10 +31,23 @@ std::string preset(const std::string& name) {
   return text.str();
 }
 
+/// Returns what the page shows at that instant, without the verdict and its measures.
+Json picture_at(const Json& reply, std::int64_t at_ns) {
+  auto picture = Json::object();
+  for (const auto& frame : reply["facts"]) {
+    if (!frame.contains("changes") || frame["at_ns"] > at_ns) continue;
+    for (const auto* section : {"nodes", "wires", "partitions", "groups", "cards"}) {
+      const auto entries = frame["changes"].value(section, Json::object());
+      for (const auto& [name, entry] : entries.items()) picture[section][name] = entry;
+    }
+  }
+  return picture;
+}
+
 class Play : public ::testing::Test {
  protected:
   Play() {
-    catalog_.add(kafka_kit()).add(services_kit());
+    catalog_.add(kafka_kit()).add(zookeeper_kit()).add(services_kit());
     catalog_.add_lessons(LOGQUAKE_SOURCE_DIR + "/scenarios/lessons");
   }
 
@@ -52,7 +66,7 @@ class Play : public ::testing::Test {
     for (const auto& frame : {call("step", {{"words", step}}), work(wait)}) {
       for (const auto& refusal : frame["refusals"]) printed += refusal.get<std::string>();
       for (const auto& fact : frame["facts"]) {
-        if (fact["kind"] == "workload.command-ran")
+        if (fact.value("kind", "") == "workload.command-ran")
           printed += fact["fields"]["printed"].get<std::string>();
       }
     }
@@ -99,7 +113,7 @@ TEST_F(Play, TimeIsDraggedBackIntoAStep) {
 
   EXPECT_EQ(earlier["steps"], Json({"work 3s", "kill broker-1", "work 1s"}));
   EXPECT_EQ(earlier["now_ns"], until);
-  EXPECT_TRUE(std::equal(earlier["facts"].begin(), earlier["facts"].end(), whole["facts"].begin()));
+  EXPECT_EQ(picture_at(earlier, until), picture_at(whole, until));
 }
 
 TEST_F(Play, AStepThatAChangedSettingRulesOutIsReported) {
@@ -113,13 +127,67 @@ TEST_F(Play, AStepThatAChangedSettingRulesOutIsReported) {
 TEST_F(Play, ReportsTheEndOfANetworkFault) {
   const auto frame = start(preset("replication"), {"cut broker-1 broker-2 for=2s", "work 5s"});
 
-  std::map<std::int64_t, std::size_t> blocked;  // by the second in which it changed
-  for (const auto& fact : frame["facts"]) {
-    if (fact["kind"] != "network.blocked") continue;
-    const auto since = fact["at_ns"].get<std::int64_t>() - frame["began_ns"].get<std::int64_t>();
-    blocked[Duration(since) / 1s] = fact["fields"]["directions"].size();
+  const auto is_cut_after = [&frame](Duration time) {
+    return picture_at(frame, frame["began_ns"].get<std::int64_t>() +
+                                 time.count())["wires"]["broker-1 broker-2"]["is_cut"];
+  };
+  EXPECT_EQ(is_cut_after(1900ms), true);
+  EXPECT_EQ(is_cut_after(2100ms), false);
+}
+
+TEST_F(Play, HealsOneLinkOfAnIsolatedNode) {
+  const auto frame =
+      start(preset("replication"), {"isolate broker-1", "heal-link broker-2 broker-1"});
+
+  const auto wires = picture_at(frame, frame["now_ns"])["wires"];
+  EXPECT_EQ(wires["broker-1 broker-2"]["is_cut"], false);
+  EXPECT_EQ(wires["broker-1 broker-3"]["is_cut"], true);
+}
+
+TEST_F(Play, RepeatsFaultsByRoleInAnEnsembleOfAnotherSize) {
+  const auto leader = [this] {
+    const auto quorum = call("state")["quorum"];
+    for (const auto& [node, member] : quorum.items()) {
+      if (member["role"] == "leader") return node;
+    }
+    return std::string();
+  };
+  const auto ensemble = preset("replication") + "\n";
+  start(ensemble, {"work 1s"},
+        {"cluster.controllers=5", "cluster.version=3.7", "cluster.quorum=kraft"});
+  const auto first = leader();
+  const auto played = call("step", {{"words", "kill " + first}});
+  start(ensemble, {"work 1s"}, {"cluster.controllers=2"});
+  const auto second = leader();
+  ASSERT_NE(first, second);
+
+  const auto repeated = call("start", {{"toml", ensemble},
+                                       {"seed", "1"},
+                                       {"set", {"cluster.controllers=2"}},
+                                       {"steps", played["steps"]},
+                                       {"roles", played["roles"]}});
+
+  EXPECT_EQ(repeated["steps"], Json({"work 1s", "kill " + second}));
+}
+
+TEST_F(Play, AFilmChangesNoLessonAndMarksWhatItsLedgerCounts) {
+  const auto lessons = call("lessons")["lessons"];
+  std::int64_t all_lost = 0;
+  for (const auto& lesson : lessons) {
+    auto filmed = call("lesson_run", {{"name", lesson["name"]}, {"facts", true}});
+    EXPECT_EQ(filmed["verdict"], call("lesson_run", {{"name", lesson["name"]}})["verdict"])
+        << lesson["name"];
+
+    std::int64_t lost = 0;
+    for (const auto& partition :
+         picture_at(filmed, filmed["now_ns"]).value("partitions", Json::object()))
+      lost += partition.is_null() ? 0 : partition["lost"].get<std::int64_t>();
+    all_lost += lost;
+    for (const auto& flow : filmed["verdict"]["flows"])
+      lost -= flow["from"] == "producers" ? flow["lost"].get<std::int64_t>() : 0;
+    EXPECT_EQ(lost, 0) << lesson["name"];
   }
-  EXPECT_EQ(blocked, (std::map<std::int64_t, std::size_t>{{0, 2}, {2, 0}}));
+  EXPECT_GT(all_lost, 0);
 }
 
 TEST_F(Play, AJdbcTutorialWorksOnTheEmptyPlatform) {
@@ -135,6 +203,8 @@ TEST_F(Play, AJdbcTutorialWorksOnTheEmptyPlatform) {
       R"("incrementing.column.name":"id","table.whitelist":"users","topic.prefix":"my_topic_")";
   start(preset("empty"));
 
+  EXPECT_EQ(sql("create database mydb; use mydb"),
+            "Query OK, 1 row affected\nQuery OK, 0 rows affected\n");
   EXPECT_EQ(sql("select * from users"), "ERROR 1146 (42S02): Table 'mydb.users' doesn't exist\n");
   sql("create table users(id int auto_increment primary key, name varchar(20), age int)");
   post("source", "test1357", source);
@@ -206,8 +276,12 @@ TEST_F(Play, ALinkBeyondItsLimitsIsRefused) {
 }
 
 TEST_F(Play, ALessonTakesOnlyItsOwnSettingsAndShowsWhatAFixCosts) {
-  EXPECT_EQ(call("lesson", {{"name", "7"}})["fields"],
-            Json::parse(R"([{"path":"workload.0.properties/acks","value":"1"}])"));
+  const auto fields = call("lesson", {{"name", "7"}})["fields"];
+  ASSERT_EQ(fields.size(), 1U);
+  EXPECT_EQ(fields[0]["path"], "workload.0.properties/acks");
+  EXPECT_EQ(fields[0]["name"], "acks");
+  EXPECT_EQ(fields[0]["owner"][0], "producer of orders");
+  EXPECT_EQ(fields[0]["value"], "1");
   EXPECT_PRED_FORMAT2(
       IsSubstring, "does not let you change",
       call("lesson_run", {{"name", "7"}, {"set", {"workload.0.every=1h"}}}).value("error", ""));

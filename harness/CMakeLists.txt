@@ -33,6 +33,9 @@ add_library(logquake_engine_core
   inspect/trace_file.cc
   endpoint/journal.cc
   endpoint/visitors.cc
+  picture/film.cc
+  picture/network_picture.cc
+  picture/picture_source.cc
   process/crash_message.cc
   process/first_in_order.cc
   process/message_writer.cc
@@ -42,7 +45,7 @@ add_library(logquake_engine_core
   process/worker_pool.cc
   run/branch.cc
   run/branch_point.cc
-  run/blocked_link_watcher.cc
+  run/provisional_report.cc
   run/break_point.cc
   run/checked_run.cc
   run/concrete.cc

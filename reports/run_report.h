@@ -128,12 +128,6 @@ struct NodeOfRun {
   std::string group;  // "broker"
 };
 
-/// The directions in which the network lets nothing through, until the next change.
-struct BlockedLinks {
-  Instant since{};
-  std::vector<std::pair<std::string, std::string>> directions{};  // from, to
-};
-
 /// How a run ended when it was recorded, as far as that is known.
 struct Recording {
   std::optional<Verdict> verdict{};
@@ -201,8 +195,8 @@ struct RunReport {
   std::shared_ptr<const Deviations> deviations{};
   /// What to do, in a sentence, by HarmExplanation::harm.
   std::map<HarmKind, Phrase> actions{};
-  /// Each change. Only of recorded runs; not stored.
-  std::optional<std::vector<BlockedLinks>> blocked_links{};
+  /// The frames of a recorded run, one JSON object on each line. harness/picture/film.h describes them.
+  std::string film{};
   bool attacks_first_start =
       false;  // the scenario asked for faults before the platform had settled
   /// The run is unknown only because a writer wrote nothing. Not stored.

@@ -20,7 +20,7 @@ constexpr std::string_view shared_by_databases =
     "models/database models/database/values models/database/wire sim sim/base";
 constexpr std::string_view core_engine =
     "harness/document harness/endpoint harness/scenario harness/process harness/run "
-    "harness/account harness/inspect reports/* sim sim/base";
+    "harness/account harness/inspect harness/picture reports/* sim sim/base";
 constexpr std::string_view engine = "harness/programs loader CORE_ENGINE";
 // All but the PostgreSQL server.
 constexpr std::string_view core_models =
@@ -217,8 +217,9 @@ constexpr auto layers = std::to_array<Layer>({
     {"loader", ""},
     {"harness/programs", "loader sim sim/base"},
     {"harness/account", "harness/scenario reports/* sim sim/base"},
+    {"harness/picture", "harness/document harness/scenario reports/* sim sim/base"},
     {"harness/run",
-     "harness/account harness/programs/program_host.h "
+     "harness/account harness/picture harness/programs/program_host.h "
      "harness/scenario harness/endpoint harness/document harness/process reports/* sim "
      "sim/base"},
     {"harness/run/allow_programs.cc", "ENGINE"},

@@ -1,15 +1,30 @@
-# Publishes the playground to GitHub Pages for each release. The repository's Pages source must be "GitHub Actions".
+# Publishes the playground to GitHub Pages. Set Settings > Pages > Source to "GitHub Actions" first.
+# It runs on the default branch, because the environment github-pages refuses tags unless a rule allows them.
 name: playground
 on:
   push:
-    tags: ['v*']
+    branches: [main]
+    paths: [CHANGELOG.md, .github/workflows/playground.yml]
   workflow_dispatch:
 permissions:
   contents: read
 concurrency:
   group: playground
 jobs:
+  settings:
+    runs-on: ubuntu-latest
+    permissions:
+      pages: read
+    steps:
+      - name: Check the source of GitHub Pages
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          [ "$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .build_type)" = workflow ] && exit 0
+          echo '::error::Set Settings > Pages > Source to "GitHub Actions", and run this workflow again.'
+          exit 1
   build:
+    needs: settings
     runs-on: ubuntu-latest
     timeout-minutes: 60
     container:

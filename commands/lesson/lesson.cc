@@ -6,6 +6,7 @@
 
 #include "commands/lesson/bilingual_reader.h"
 #include "harness/document/table_reader.h"
+#include "harness/picture/picture.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -56,6 +57,12 @@ std::vector<std::vector<std::string>> read_fixes(TableReader& lesson, std::strin
   return repairs;
 }
 
+std::string read_picture(TableReader& table) {
+  std::vector<std::string> subjects;
+  for (const auto subject : every(picture::Subject())) subjects.emplace_back(name_of(subject));
+  return table.has("picture") ? table.choice("picture", subjects, subjects.front()) : "";
+}
+
 std::vector<LessonStation> read_stations(TableReader& lesson,
                                          const std::vector<std::string>& fact_kinds) {
   std::vector<LessonStation> stations;
@@ -66,6 +73,8 @@ std::vector<LessonStation> read_stations(TableReader& lesson,
       station.fact = read_fact_filter(*fact, fact_kinds);
       station.occurrence = fact->integer("occurrence", 1, 1, 1'000'000'000);
     }
+    station.after = table.duration("after", {});
+    station.picture = read_picture(table);
     station.say = read_bilingual(table, "say");
     stations.push_back(std::move(station));
   }
@@ -99,6 +108,8 @@ Lesson read_lesson(const Value& table, const std::vector<std::string>& fact_kind
   TableReader reader(table, "lesson", problems);
   if (!reader.has("number")) reader.fail("number", "missing; expected the lesson's number");
   lesson.number = reader.integer("number", 1, 0, 9999);
+  lesson.position = reader.integer("position", lesson.number, 0, 9999);
+  lesson.picture = read_picture(reader);
   lesson.track = read_bilingual(reader, "track");
   lesson.seed = static_cast<std::uint64_t>(reader.integer("seed", 1, 0));
   lesson.question = read_bilingual(reader, "question");

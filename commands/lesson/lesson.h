@@ -24,6 +24,8 @@ struct LessonStation {
   FactFilter fact;
   std::int64_t occurrence = 1;
   Bilingual say;
+  Duration after{};       // The playground stops so long after the event, when its effects show.
+  std::string picture{};  // the playground's tab; empty for the lesson's
 };
 
 /// Explains in the lesson's own terms a finding that a wrong fix leads to.
@@ -48,6 +50,8 @@ struct Lesson {
   std::vector<LessonStation> stations;
   std::vector<LessonNote> notes{};
   std::vector<std::vector<std::string>> alternatives{};  // other fixes that must be accepted
+  std::int64_t position = 0;                             // in the list of lessons
+  std::string picture{};  // the playground's tab; empty for the first one
 
   /// "b".
   char right_answer() const;

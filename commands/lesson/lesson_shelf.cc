@@ -38,22 +38,22 @@ std::optional<ShelvedLesson> read_lesson_file(const std::string& path, const std
 
 std::vector<ShelvedLesson> lessons_of(const Catalog& catalog, Problems& problems) {
   std::vector<ShelvedLesson> lessons;
-  std::map<std::string, std::int64_t> tracks;  // by the smallest number in each
+  std::map<std::string, std::int64_t> tracks;  // by the smallest position in each
   for (const auto& found : catalog.lessons()) {
     Problems own(found.path);
     auto lesson = read_lesson_file(found.path, found.name, own);
     problems.take(own, true);
     if (!lesson) continue;
-    const auto number = lesson->lesson.number;
-    auto& first = tracks.emplace(lesson->lesson.track.english, number).first->second;
-    first = std::min(first, number);
+    const auto position = lesson->lesson.position;
+    auto& first = tracks.emplace(lesson->lesson.track.english, position).first->second;
+    first = std::min(first, position);
     lessons.push_back(std::move(*lesson));
   }
   std::stable_sort(lessons.begin(), lessons.end(),
                    [&tracks](const ShelvedLesson& left, const ShelvedLesson& right) {
                      const auto place = [&tracks](const Lesson& lesson) {
                        const auto& track = lesson.track.english;
-                       return std::tie(tracks.at(track), track, lesson.number);
+                       return std::tie(tracks.at(track), track, lesson.position, lesson.number);
                      };
                      return place(left.lesson) < place(right.lesson);
                    });

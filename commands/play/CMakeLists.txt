@@ -1,6 +1,8 @@
 # The playground's side of the simulator, without sockets or processes.
 logquake_library(play
   SOURCES
+    casting.cc
+    lesson_fields.cc
     page_lessons.cc
     played_run.cc
     playground.cc

@@ -4,20 +4,21 @@
 #include <stdexcept>
 
 #include "commands/advise/evidence.h"
+#include "commands/lesson/learner_file.h"
 #include "commands/lesson/lesson_runs.h"
 #include "commands/lesson/repair.h"
 #include "commands/lesson/station_lookout.h"
+#include "commands/play/lesson_fields.h"
 #include "commands/play/played_run.h"
 #include "harness/document/document_secrets.h"
 #include "harness/run/runner.h"
-#include "harness/shrink/document_path.h"
 #include "harness/steps/json_request.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
 namespace {
 
-constexpr std::size_t most_facts_of_a_lesson = 100'000;  // chosen: twice the busiest lesson's
+constexpr std::size_t most_bytes_of_a_lesson = 30 << 20;  // chosen: a browser parses it in a second
 
 OrderedJson both_languages(const Bilingual& text) {
   return {{"en", text.english}, {"ko", text.korean}};
@@ -31,41 +32,22 @@ OrderedJson lesson_json(const ShelvedLesson& shelved) {
     answers.back()["right"] = answer.is_right;
   }
   auto stations = OrderedJson::array();
-  for (const auto& station : lesson.stations) stations.push_back(both_languages(station.say));
+  for (const auto& station : lesson.stations) {
+    stations.push_back(both_languages(station.say));
+    stations.back()["picture"] = station.picture.empty() ? lesson.picture : station.picture;
+  }
   return {{"name", shelved.name},
           {"number", lesson.number},
           {"track", both_languages(lesson.track)},
           {"question", both_languages(lesson.question)},
           {"answers", answers},
           {"stations", stations},
+          {"picture", lesson.picture},
           {"task", both_languages(lesson.task)},
           {"hint", both_languages(lesson.hint)},
           {"why", both_languages(lesson.why)},
           {"solution", lesson.solution},
           {"seeds", seeds_of_a_check}};
-}
-
-/// As a student would type it after `path=`. Nothing for a table, which needs the whole file.
-std::optional<std::string> field_text(const Value& value) {
-  if (value.is(Value::Kind::table)) return std::nullopt;
-  if (value.is(Value::Kind::boolean)) return value.boolean() ? "true" : "false";
-  if (value.is(Value::Kind::integer)) return format("{}", value.integer());
-  if (!value.is(Value::Kind::list)) return value.text();
-  std::vector<std::string> texts;
-  for (const auto& element : value.elements()) {
-    if (!element.is(Value::Kind::text)) return std::nullopt;
-    texts.push_back(element.text());
-  }
-  return printed_json(OrderedJson(texts));
-}
-
-std::optional<std::string> field_at(const Value& document, const std::string& path) {
-  const auto slash = path.find('/');
-  const auto* value = find_at(document, path.substr(0, slash));
-  if (value == nullptr) return "";
-  if (slash == std::string::npos) return field_text(*value);
-  const auto line = find_property(value->text(), path.substr(slash + 1));
-  return line ? line->value : "";
 }
 
 OrderedJson prices_json(const advice::Observation& before, const advice::Observation& after) {
@@ -109,17 +91,20 @@ std::string PageLessons::list_json() const {
 std::string PageLessons::settings_json(const std::string& name) const {
   const auto& lesson = lesson_named(name);
   const auto scenario = scenario_with(lesson, {});
-  auto fields = OrderedJson::array();
-  bool needs_editor = false;
-  for (const auto& path : lesson.lesson.may_change) {
-    const auto text = field_at(scenario.document, path);
-    needs_editor |= !text;
-    fields.push_back({{"path", path}, {"value", text.value_or("")}});
-  }
-  return printed_json(OrderedJson{{"toml", scenario.toml()},
-                                  {"seed", lesson.lesson.seed},
-                                  {"fields", fields},
-                                  {"needs_editor", needs_editor}});
+  std::vector<LessonField> fields;
+  for (const auto& path : lesson.lesson.may_change)
+    fields.push_back(lesson_field(scenario.document, path));
+  // The lesson's own text has comments. It may also name files, which a page cannot read.
+  auto toml = scenario_part(lesson.file, lesson.document);
+  const auto written = untrusted_scenario(toml, {}, catalog_);
+  if (!written || !repair_of(scenario.document, written->document, {}).foreign.empty())
+    toml = scenario.toml();
+  OrderedJson reply;
+  JsonWriter write(reply, JsonWriter::Phrases::bilingual);
+  write("toml", toml);
+  write("seed", lesson.lesson.seed);
+  write("fields", fields);
+  return printed_json(reply);
 }
 
 const advice::Observation& PageLessons::unchanged_run_of(const ShelvedLesson& lesson) {
@@ -144,12 +129,15 @@ std::string PageLessons::run_json(const std::string& name, const Attempt& attemp
   }
 
   StationLookout lookout(lesson.stations);
-  std::optional<FactFeed> feed;
+  FactFeed feed({.interval = attempt.has_only_stops ? Duration(10s) : 100ms,
+                 .follows_events = !attempt.has_only_stops,
+                 .has_metrics = !attempt.has_only_stops},
+                secrets_of(scenario.document), most_bytes_of_a_lesson);
   RunRequest request{.seed = lesson.seed + attempt.seed_offset};
+  if (attempt.has_facts) request.film = feed.film();
   request.watch = [&](sim::Simulation& simulation) {
-    lookout.watch(simulation);
-    if (attempt.has_facts)
-      feed.emplace(simulation, secrets_of(scenario.document), most_facts_of_a_lesson);
+    lookout.watch(simulation, [&feed](Instant stop) { feed.film()->take_at(stop); });
+    if (attempt.has_facts) feed.watch(simulation);
   };
   const auto result = run(scenario, request);
 
@@ -161,9 +149,12 @@ std::string PageLessons::run_json(const std::string& name, const Attempt& attemp
       {"sightings", OrderedJson::array()},
       {"notes", OrderedJson::array()},
       {"prices", OrderedJson::array()}};
-  for (const auto& seen : lookout.seen())
+  for (Instant stop{}; const auto& seen : lookout.seen()) {
+    stop = std::clamp(seen.at + lesson.stations[seen.station].after, stop,
+                      Instant(result.report.simulated));
     reply["sightings"].push_back(
-        {{"station", seen.station}, {"at_ns", seen.at.time_since_epoch().count()}});
+        {{"station", seen.station}, {"at_ns", stop.time_since_epoch().count()}});
+  }
   for (const auto& violation : result.report.violations) {
     if (const auto* note = lesson.note_on(violation.message))
       reply["notes"].push_back(both_languages(note->say));
@@ -173,7 +164,7 @@ std::string PageLessons::run_json(const std::string& name, const Attempt& attemp
     if (repair.sets.empty()) unchanged_runs_.emplace(shelved.name, observed);
     reply["prices"] = prices_json(unchanged_run_of(shelved), observed);
   }
-  return with_raw_field(reply, "facts", feed ? feed->take_json() : "[]");
+  return with_raw_field(reply, "facts", feed.take_json());
 }
 
 }  // namespace logquake::scenario

@@ -26,6 +26,7 @@ class PageLessons {
     std::vector<std::string> sets{};
     std::uint64_t seed_offset = 0;  // from the lesson's seed
     bool has_facts = false;
+    bool has_only_stops = false;  // for a small recording, with few pictures between the stations
   };
   /// One run of the lesson with a student's changes. With the lesson's own seed, the reply also has
   /// the cost of these changes.

@@ -15,7 +15,7 @@
 namespace logquake::scenario {
 namespace {
 
-constexpr std::size_t most_facts_of_a_frame = 100'000;  // chosen: 30 MB of JSON
+constexpr std::size_t most_bytes_of_a_reply = 30 << 20;  // chosen: a browser parses it in a second
 
 Scenario played_scenario(const SharedRun& run, const Catalog& catalog) {
   // The scenario's own steps count towards the limit too.
@@ -31,22 +31,36 @@ std::vector<std::string> step_texts(const Value& document) {
 
 }  // namespace
 
-PlayedRun::PlayedRun(SharedRun run, const Catalog& catalog, std::optional<Instant> until)
+PlayedRun::PlayedRun(SharedRun run, const Catalog& catalog, const Options& options)
     : shared_(std::move(run)),
       scenario_(played_scenario(shared_, catalog)),
+      feed_({.interval = 100ms,
+             .follows_events = true,
+             .has_metrics = true,
+             .judge =
+                 [this](report::RunReport so_far) {
+                   return page_verdict_json(scenario_, std::move(so_far), false);
+                 }},
+            secrets_of(scenario_.document), most_bytes_of_a_reply),
+      casting_(options.roles),
       run_(scenario_, {.seed = shared_.seed,
                        .watch =
                            [this](sim::Simulation& simulation) {
                              simulation_ = &simulation;
-                             feed_.emplace(simulation, secrets_of(scenario_.document),
-                                           most_facts_of_a_frame);
+                             feed_.watch(simulation);
                            },
-                       .settles = false}),
+                       .settles = false,
+                       .film = feed_.film()}),
       own_steps_(step_texts(run_.document()).size()),
       began_(simulation_->now() - run_.now()) {
-  const auto end = until ? *until - began_ : longest_played_run;
-  for (const auto& words : shared_.steps) {
+  const auto end = options.until ? *options.until - began_ : longest_played_run;
+  for (auto words : shared_.steps) {
     if (run_.now() > end || !run_.goes_on()) break;
+    // A colon separates what a client types, and belongs to a role such as leader-of:orders-0.
+    if (!options.roles.empty() && !words.contains(':')) {
+      look();
+      words = casting_.translated(words, feed_.film()->picture());
+    }
     const auto step = read_step(words, *scenario_.setup, *scenario_.kit);
     if (step && step->kind == Step::Kind::work) {
       const bool is_cut = run_.now() + step->length > end;
@@ -56,6 +70,12 @@ PlayedRun::PlayedRun(SharedRun run, const Catalog& catalog, std::optional<Instan
       skipped_.push_back(std::move(refusal));
     }
   }
+  work(options.length - run_.now());
+  look();
+}
+
+void PlayedRun::look() {
+  if (run_.goes_on()) feed_.film()->take();
 }
 
 void PlayedRun::work(Duration length) {
@@ -68,9 +88,13 @@ std::string PlayedRun::step(const std::string& words) {
   const auto step = read_step(words, *scenario_.setup, *scenario_.kit);
   if (step && run_.now() + step->length > longest_played_run)
     return format("a run lasts at most {} minutes", longest_played_run / 1min);
+  if (step && step->kind == Step::Kind::fault) {
+    look();
+    casting_.note(words, feed_.film()->picture());
+  }
   const auto result = run_.try_step(words);
   if (!result) return result.error().message;
-  feed_->look_at_network();
+  look();
   return result->status == StepStatus::failed ? result->message : "";
 }
 
@@ -84,13 +108,19 @@ SharedRun PlayedRun::shared() const {
 
 std::string PlayedRun::frame_json(const std::string& refusal) {
   if (!refusal.empty()) skipped_.push_back(refusal);
+  auto roles = OrderedJson::object();
+  for (const auto& [node, role] : casting_.roles())
+    roles[node] = {{"group", role.group}, {"rank", role.rank}};
   const OrderedJson head{{"began_ns", began_.time_since_epoch().count()},
                          {"now_ns", simulation_->now().time_since_epoch().count()},
                          {"running", run_.goes_on()},
                          {"steps", shared().steps},
+                         {"roles", roles},
                          {"refusals", std::exchange(skipped_, {})}};
-  return with_raw_field(head, "facts", feed_->take_json());
+  return with_raw_field(head, "facts", feed_.take_json());
 }
+
+std::string PlayedRun::state_json() { return json_line(run_.state()); }
 
 std::string PlayedRun::verdict_json() {
   auto report = run_.report_so_far();

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 
+#include "commands/play/casting.h"
 #include "commands/play/run_link.h"
 #include "harness/steps/fact_feed.h"
 #include "harness/steps/stepped_run.h"
@@ -13,17 +14,28 @@ namespace logquake::scenario {
 /// Its functions throw std::invalid_argument for what a page or a link should not have asked.
 class PlayedRun {
  public:
-  /// Repeats the run's steps, up to the instant `until` if there is one: that is how time is dragged
-  /// back. A step that this scenario cannot take is skipped and reported, as after a changed setting.
-  PlayedRun(SharedRun run, const Catalog& catalog, std::optional<Instant> until);
+  struct Options {
+    /// The steps end at this instant. That is how time is dragged back.
+    std::optional<Instant> until{};
+    /// The run goes on after its steps until it has lasted so long.
+    Duration length{};
+    /// The roles of the nodes that the steps name, if the steps come from a run with other settings.
+    std::map<std::string, NodeRole> roles{};
+  };
+  /// Repeats the run's steps. A step that this scenario cannot take is skipped and reported.
+  PlayedRun(SharedRun run, const Catalog& catalog, const Options& options);
 
   void work(Duration length);
   /// Returns why it had no effect; empty if it had.
   std::string step(const std::string& words);
-  /// The clock, the steps, and the trace events since the last frame.
+  /// Draws and judges the present instant.
+  void look();
+  /// Returns the clock, the steps, and the events and pictures since the last call.
   std::string frame_json(const std::string& refusal = {});
   /// Provisional while the run goes on.
   std::string verdict_json();
+  /// For the comparison of the picture with the state that property tests read.
+  std::string state_json();
   void finish() { run_.finish(); }
 
   /// With the steps so far.
@@ -35,7 +47,8 @@ class PlayedRun {
   SharedRun shared_;
   Scenario scenario_;
   const sim::Simulation* simulation_ = nullptr;
-  std::optional<FactFeed> feed_;
+  FactFeed feed_;
+  Casting casting_;
   SteppedRun run_;
   std::size_t own_steps_;  // that the scenario has
   Instant began_;

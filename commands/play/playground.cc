@@ -20,7 +20,9 @@ std::string shared_run_json(const SharedRun& run) {
                                   {"toml", run.toml},
                                   {"set", run.sets},
                                   {"seed", format("{}", run.seed)},  // JavaScript would round it
-                                  {"steps", run.steps}});
+                                  {"steps", run.steps},
+                                  {"shown_ns", run.shown_ns},
+                                  {"is_finished", run.is_finished}});
 }
 
 Duration nanoseconds_in(const JsonRequest& request, const char* key) {
@@ -54,21 +56,32 @@ std::string Playground::start(const JsonRequest& request) {
   const auto seed = parse_number<std::uint64_t>(request.text("seed"));
   if (!seed) throw std::invalid_argument("seed: expected a whole number from 0 on");
   SharedRun run{{}, request.text("toml"), request.texts("set"), *seed, request.texts("steps")};
-  std::optional<Instant> until;
-  if (request.has("until_ns")) until = Instant(nanoseconds_in(request, "until_ns"));
-  run_ = std::make_unique<PlayedRun>(std::move(run), catalog_, until);
+  PlayedRun::Options options{.length = nanoseconds_in(request, "length_ns")};
+  if (request.has("until_ns")) options.until = Instant(nanoseconds_in(request, "until_ns"));
+  for (const auto& [node, text] : request.objects("roles")) {
+    const JsonRequest role(text);
+    options.roles[node] = {role.text("group"), static_cast<std::int64_t>(role.number("rank", 0))};
+  }
+  run_ = std::make_unique<PlayedRun>(std::move(run), catalog_, options);
   return run_->frame_json();
 }
 
 std::string Playground::about_run(const std::string& call, const JsonRequest& request) {
   if (!run_) throw std::invalid_argument("there is no run: reload the page");
   if (call == "verdict") return run_->verdict_json();
+  if (call == "state") return run_->state_json();
   if (call == "step") return run_->frame_json(run_->step(request.text("words")));
-  if (call == "link")
-    return printed_json(OrderedJson{{"link", or_throw(run_link(run_->shared()))}});
+  if (call == "link") {
+    auto shared = run_->shared();
+    shared.shown_ns = static_cast<std::uint64_t>(nanoseconds_in(request, "shown_ns").count());
+    shared.is_finished = request.flag("is_finished");
+    return printed_json(OrderedJson{{"link", or_throw(run_link(shared))}});
+  }
   if (call == "export") return printed_json(OrderedJson{{"toml", run_->toml()}});
   if (call == "work") {
     run_->work(nanoseconds_in(request, "ns"));
+  } else if (call == "look") {
+    run_->look();
   } else if (call == "finish") {
     run_->finish();
   } else {
@@ -83,7 +96,8 @@ std::string Playground::about_lessons(const std::string& call, const JsonRequest
   if (call == "lesson") return lessons_->settings_json(request.text("name"));
   PageLessons::Attempt attempt{.sets = request.texts("set"),
                                .seed_offset = request.number("seed_offset", 0),
-                               .has_facts = request.flag("facts")};
+                               .has_facts = request.flag("facts"),
+                               .has_only_stops = request.flag("only_stops")};
   if (request.has("toml")) attempt.toml = request.text("toml");
   return lessons_->run_json(request.text("name"), attempt);
 }

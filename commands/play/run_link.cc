@@ -100,7 +100,9 @@ Result<std::string> run_link(const SharedRun& run) {
                                              {"toml", run.toml},
                                              {"set", run.sets},
                                              {"seed", run.seed},
-                                             {"steps", run.steps}});
+                                             {"steps", run.steps},
+                                             {"shown_ns", run.shown_ns},
+                                             {"is_finished", run.is_finished}});
   auto text = to_base64(to_bytes(report::deflated(json)));
   std::erase(text, '=');
   std::ranges::replace(text, '+', '-');
@@ -121,8 +123,9 @@ Result<SharedRun> parse_run_link(std::string_view link) {
   if (!json) return json.error();
   try {
     const JsonRequest fields(*json);
-    SharedRun run{fields.text("version"), fields.text("toml"), fields.texts("set"),
-                  fields.number("seed", 1), fields.texts("steps")};
+    SharedRun run{fields.text("version"),    fields.text("toml"),   fields.texts("set"),
+                  fields.number("seed", 1),  fields.texts("steps"), fields.number("shown_ns", 0),
+                  fields.flag("is_finished")};
     if (!fields.has("defaults"))
       run.toml.insert(0, format("{} = \"{}\"\n", defaults_key, former_defaults));
     if (run.steps.size() > most_link_steps)

@@ -24,6 +24,8 @@ struct SharedRun {
   std::vector<std::string> sets{};
   std::uint64_t seed = 1;
   std::vector<std::string> steps{};
+  std::uint64_t shown_ns = 0;  // the instant at which the page opens; zero for the end
+  bool is_finished = false;    // by "Heal and check"
   bool operator==(const SharedRun&) const = default;
 };
 

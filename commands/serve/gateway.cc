@@ -169,9 +169,13 @@ class Gateway {
     return ready;
   }
 
-  void watch(sim::Simulation& simulation, const Scenario& session) {
-    constexpr std::size_t most_facts = 20'000;  // chosen: minutes of a tutorial, and some megabytes
-    feed_.emplace(simulation, secrets_of(session.document), most_facts);
+  /// Returns the request for a run whose events and pictures the page gets.
+  RunRequest watched_run(const Scenario& session) {
+    constexpr std::size_t most_bytes = 8 << 20;  // chosen: minutes of a tutorial
+    feed_.emplace(Film::Options{.has_metrics = true}, secrets_of(session.document), most_bytes);
+    return {.seed = request_.seed,
+            .watch = [this](sim::Simulation& simulation) { feed_->watch(simulation); },
+            .film = feed_->film()};
   }
 
   Duration skipped() const { return skipped_; }
@@ -190,7 +194,11 @@ class Gateway {
 
  private:
   ControlServer::NewFacts facts_after(std::int64_t after) {
-    if (control_) feed_->look_at_network();
+    // A frame reads every log, so an open page gets at most a twentieth of the time.
+    if (const auto began = RealClock::now(); control_ && began >= next_frame_) {
+      feed_->film()->take();
+      next_frame_ = began + 20 * (RealClock::now() - began);
+    }
     return {feed_->json_after(after), feed_->count()};
   }
 
@@ -296,6 +304,7 @@ class Gateway {
   std::optional<FactFeed> feed_;
   std::vector<Control::Respond> enders_;
   RealClock::time_point next_picture_;
+  RealClock::time_point next_frame_;
   std::string cut_short_;  // why, where it was
   std::string final_state_ = "{}";
   Duration skipped_{};
@@ -336,8 +345,7 @@ Result<report::RunReport> serve(const Scenario& platform, const ServeRequest& re
   Status hosted;
   ProgramJournal programs;
   auto report = [&] {
-    const auto watch = [&](sim::Simulation& simulation) { gateway.watch(simulation, *session); };
-    OpenRun open(*session, {.seed = request.seed, .watch = watch}, {.record = &programs});
+    OpenRun open(*session, gateway.watched_run(*session), {.record = &programs});
     open.on_stage([&](Stage& stage, StepPlayer&) { hosted = gateway.host(stage, journal); });
     return open.finish().report;
   }();

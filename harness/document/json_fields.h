@@ -38,7 +38,7 @@ std::optional<Enum> stored_enum(std::string_view name) {
 /// Fields become the keys of an object, in the order of their description.
 class JsonWriter {
  public:
-  enum class Phrases : std::uint8_t { as_text, with_templates };
+  enum class Phrases : std::uint8_t { as_text, with_templates, bilingual };
 
   explicit JsonWriter(OrderedJson& out, Phrases phrases = Phrases::as_text)
       : out_(out), phrases_(phrases) {
@@ -65,6 +65,7 @@ class JsonWriter {
   template <class T>
   OrderedJson written(const T& value) const {
     if constexpr (std::is_same_v<T, Phrase>) {
+      if (phrases_ == Phrases::bilingual) return report::bilingual_json(value);
       return phrases_ == Phrases::as_text ? OrderedJson(value.text()) : report::phrase_json(value);
     } else if constexpr (std::is_same_v<T, Duration>) {
       return value.count();

@@ -65,8 +65,9 @@ std::set<std::string> own_names_in(const fs::path& directory) {
   const std::string journal(journal_file);
   if (is_stamped(json_in(directory / "result.json"))) {
     names = {"result.json", "plan.toml", "report.html", "trace.jsonl", "messages.jsonl"};
-    // In the folder of an earlier release, a file with this name is the user's.
-    if (json_in(directory / "result.json").contains("account")) names.emplace("metrics.txt");
+    // In the folder of an earlier release, a file with such a name is the user's.
+    if (json_in(directory / "result.json").contains("account"))
+      names.insert({"metrics.txt", "film.jsonl"});
     names.emplace(program_journal_file);
     names.emplace(server_log_file);
     const auto title = first_line_in(directory / "story.md");  // of `shrink`

@@ -34,6 +34,8 @@
 namespace logquake::scenario {
 namespace {
 
+constexpr const char* film_file = "film.jsonl";
+
 namespace fs = std::filesystem;
 
 Status write_file(const fs::path& path, const std::string& content) {
@@ -197,6 +199,7 @@ std::vector<NamedFile> files_beside_trace(const Scenario& scenario, const RunRes
   files.emplace_back("result.json",
                      with_environment(scenario, report::stored_json_report(result.report)));
   if (result.report.account) files.emplace_back("metrics.txt", report::open_metrics(result.report));
+  if (!result.report.film.empty()) files.emplace_back(film_file, result.report.film);
   const auto clauses = cited_clauses(result.report, scenario.catalog);
   files.emplace_back("report.html",
                      report::html_page(result.report, clauses, views_of(*scenario.kit), own));
@@ -312,6 +315,7 @@ Result<StoredRun> read_run_directory(const std::string& path) {
     return read.error();
   if (const auto read = read_lines_into(*report, path, "messages.jsonl", parse_messages); !read)
     return read.error();
+  if (auto film = read_stored_file(path, film_file)) report->film = *std::move(film);
   // Earlier releases stored them in the clear.
   hide_secrets(*report, stored_secrets(path, {"scenario.toml"}));
   StoredRun run{std::move(*report), *scenario, {{"scenario.toml", *scenario}}};

@@ -3,7 +3,9 @@
 #include <algorithm>
 
 #include "harness/document/document_secrets.h"
+#include "harness/picture/film.h"
 #include "harness/run/explanations.h"
+#include "harness/run/provisional_report.h"
 #include "harness/run/report_parts.h"
 #include "harness/run/report_secrets.h"
 #include "harness/run/run_options.h"
@@ -49,6 +51,11 @@ CheckedRun::CheckedRun(const Scenario& scenario, const RunRequest& request,
   });
 }
 
+CheckedRun::~CheckedRun() {
+  account_.stop_sampling();
+  if (film_) film_->detach();
+}
+
 void CheckedRun::build_world() {
   if (std::ranges::any_of(plan_.steps, sim::waits_from_boot))
     simulation_.injector().arm_for_boot(plan_);
@@ -56,6 +63,23 @@ void CheckedRun::build_world() {
   world_ = scenario_.setup->build(simulation_);
   if (has_state(scenario_, request_))
     state_.emplace(simulation_, *scenario_.setup, account_, request_.invariants);
+  if (film_ || request_.record) start_film();
+}
+
+void CheckedRun::start_film() {
+  if (!film_) {
+    const auto keep = [this](const std::string& frame) { (frames_ += frame) += '\n'; };
+    film_ = std::make_shared<Film>(Film::Options{.keep = keep, .interval = 1s});
+  }
+  const auto report_with = [this](std::vector<report::Flow> flows) {
+    return provisional_report(scenario_, std::move(flows), account_so_far(), all_findings());
+  };
+  film_->attach({simulation_, *world_, secrets_,
+                 [this] { return account_.values(simulation_.now()); }, report_with});
+}
+
+void CheckedRun::end_film(bool has_settled) {
+  if (film_) film_->take_last(has_settled);
 }
 
 void CheckedRun::begin_load() {
@@ -65,6 +89,7 @@ void CheckedRun::begin_load() {
   simulation_.injector().arm(plan_);
   world_->start_load();
   checks_invariants_ = !request_.invariants.empty();
+  if (film_) film_->take();
 }
 
 sim::EventId CheckedRun::begin_healing() {
@@ -77,6 +102,26 @@ sim::EventId CheckedRun::begin_healing() {
 }
 
 void CheckedRun::advance(Duration limit, const std::function<bool()>& done) {
+  if (!film_) return advance_checked(limit, done);
+  // A frame shows the end of an instant, so time passes in pieces that end where one is due.
+  const auto end = simulation_.now() + limit;
+  for (;;) {
+    const auto until = std::max(simulation_.now(), std::min(end, film_->next_due()));
+    bool is_done = false;
+    advance_checked(until - simulation_.now(), [&] {
+      is_done = done && done();
+      return is_done || std::max(simulation_.now(), film_->next_due()) < until;
+    });
+    if (is_violated_ || is_done || stop_.reason == sim::Stop::Reason::max_events ||
+        (stop_.is_crash() && !is_deadlocked()))
+      return;
+    if (stop_.reason == sim::Stop::Reason::condition) continue;
+    if (simulation_.now() >= film_->next_due()) film_->take_due();
+    if (simulation_.now() >= end || simulation_.now() < until) return;
+  }
+}
+
+void CheckedRun::advance_checked(Duration limit, const std::function<bool()>& done) {
   if (!checks_invariants_ && !done) {
     stop_ = simulation_.run_until([this] { return is_violated_; }, limit);
     return;
@@ -158,6 +203,7 @@ void CheckedRun::complete(RunResult& result, const report::RunEnd& end) {
   add_findings(report, scenario_, all_findings(), explained_);
   store_judgement(report::judge(report, scenario_.bans, end), report);
   if (recording_) recording_->move_into(report);
+  report.film = std::move(frames_);
   report.account = std::make_shared<report::Account>(account_.finish(report));
   hide_secrets(report, secrets_);
 

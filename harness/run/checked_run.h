@@ -26,7 +26,7 @@ class CheckedRun {
   /// The scenario and the request must outlive this.
   CheckedRun(const Scenario& scenario, const RunRequest& request, const sim::Strategy& strategy);
 
-  ~CheckedRun() { account_.stop_sampling(); }
+  ~CheckedRun();
 
   const Scenario& scenario() const { return scenario_; }
   const RunRequest& request() const { return request_; }
@@ -72,10 +72,14 @@ class CheckedRun {
   const std::vector<report::Doubt>& doubts() const { return doubts_; }
   const std::vector<sim::FaultMissed>& missed_faults() const { return misses_; }
 
+  /// Takes the last frame of a filmed run.
+  void end_film(bool has_settled);
   /// Adds what was collected to `result`, and judges it. Call it once.
   void complete(RunResult& result, const report::RunEnd& end);
 
  private:
+  void start_film();
+  void advance_checked(Duration limit, const std::function<bool()>& done);
   void note_fault(const sim::TraceEvent& event);
   void check(const sim::TraceEvent& event);
   void check_step(const sim::TraceEvent& event);
@@ -105,6 +109,8 @@ class CheckedRun {
   std::optional<RunRecording> recording_;
   std::unique_ptr<World> world_;  // dies before the simulation
   std::optional<StateReader> state_;
+  std::shared_ptr<Film> film_ = request_.film;
+  std::string frames_;  // of the film that a recorded run makes for its report
 };
 
 }  // namespace logquake::scenario

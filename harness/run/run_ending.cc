@@ -58,6 +58,7 @@ void RunEnding::measure(RunResult& result) {
   if (has_settled_) result.report.links = world.links();
   result.timings = report::combined_timings(world.timings(result.report.flows));
   check_availability(result.timings);
+  run_.end_film(has_settled_ && !convergence_.is_still_catching_up);
 }
 
 report::RunEnd RunEnding::end() const {

@@ -44,22 +44,14 @@ void log_run(sim::Simulation& simulation, sim::Level least, const report::Secret
 RunRecording::RunRecording(sim::Simulation& simulation, const Scenario& scenario,
                            const RunRequest& request, const report::Secrets& secrets)
     : scenario_(scenario),
-      links_(std::make_shared<Links>(Links{BlockedLinkWatcher(simulation)})),
       events_(simulation.trace(), event_options(request, secrets)),
-      messages_(simulation, message_options(*scenario.kit, request, secrets)) {
-  simulation.trace().subscribe([weak = std::weak_ptr(links_)](const sim::TraceEvent& event) {
-    const auto links = weak.lock();
-    if (auto blocked = links ? links->watcher.look_at(event) : std::nullopt)
-      links->changes.push_back(std::move(*blocked));
-  });
-}
+      messages_(simulation, message_options(*scenario.kit, request, secrets)) {}
 
 void RunRecording::move_into(report::RunReport& report) {
   report.facts = events_.take();
   report.facts_left_out = events_.left_out();
   report.threads = scenario_.kit->threads();
   report.pipeline = pipeline_of(scenario_);
-  report.blocked_links = std::move(links_->changes);
   report.messages = messages_.take();
   report.messages_left_out = messages_.left_out();
   report.whole_since = std::max(events_.whole_since(), messages_.whole_since());

@@ -1,10 +1,6 @@
 // Keeps a run's events and messages for its report, with secrets masked.
 #pragma once
 
-#include <memory>
-#include <vector>
-
-#include "harness/run/blocked_link_watcher.h"
 #include "harness/run/runner.h"
 #include "reports/secrets/hidden_passwords.h"
 #include "sim/network/message_recorder.h"
@@ -26,13 +22,7 @@ class RunRecording {
   void move_into(report::RunReport& report);
 
  private:
-  struct Links {
-    BlockedLinkWatcher watcher;
-    std::vector<report::BlockedLinks> changes{};
-  };
-
   const Scenario& scenario_;
-  std::shared_ptr<Links> links_;  // the trace outlives this
   sim::Recorder events_;
   sim::MessageRecorder messages_;
 };

@@ -6,6 +6,7 @@
 #include <functional>
 #include <limits>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -23,6 +24,7 @@
 
 namespace logquake::scenario {
 
+class Film;
 class Stage;
 
 struct RunRequest {
@@ -53,6 +55,8 @@ struct RunRequest {
   std::vector<Invariant> invariants{};
   /// False: leaves out the checkers that only look for bugs of the models. The run stays the same.
   bool checks_models = true;
+  /// Draws the run while it lasts. A recorded run without a film gets one for its report.
+  std::shared_ptr<Film> film{};
 };
 
 struct RunResult {

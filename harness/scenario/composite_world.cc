@@ -84,6 +84,10 @@ std::vector<report::Timing> CompositeWorld::timings(const std::vector<report::Fl
   return all;
 }
 
+void CompositeWorld::add_picture_sources(PictureSources& sources) const {
+  for (const auto* part : parts_) part->add_picture_sources(sources);
+}
+
 std::map<std::string, std::int64_t> CompositeWorld::counts() const {
   std::map<std::string, std::int64_t> counts;
   for (const auto* part : parts_) counts.merge(part->counts());

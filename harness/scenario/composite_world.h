@@ -35,6 +35,7 @@ class CompositeWorld : public World {
   std::vector<report::SeenProgram> seen_programs() const override;
   std::vector<report::Flow> flows(bool has_settled) const override;
   std::vector<report::Timing> timings(const std::vector<report::Flow>& flows) const override;
+  void add_picture_sources(PictureSources& sources) const override;
 
  protected:
   /// The part must live as long as this world.

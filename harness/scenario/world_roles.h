@@ -21,6 +21,7 @@ class Random;
 
 namespace logquake::scenario {
 
+class PictureSources;
 class SteppedWorld;
 
 /// The role of a world whose servers need time before the workloads can start.
@@ -95,6 +96,8 @@ class Interaction {
   virtual Sight sight() const { return {}; }
   /// Returns the clients that steps drive. Without them, steps can only inject faults and advance time.
   virtual SteppedWorld* steps() { return nullptr; }
+  /// Adds what draws this world. The engine calls it before the first event of a filmed run.
+  virtual void add_picture_sources(PictureSources& /*sources*/) const {}
 
  protected:
   ~Interaction() = default;

@@ -203,7 +203,7 @@ TEST(Shrink, TheStoryTellsWhatIsLeftWhatBreaksAndTheNearestRunThatPasses) {
   for (const auto& [name, content] : files) names.push_back(name);
   EXPECT_EQ(names,
             (std::vector<std::string>{"scenario.toml", "plan.toml", "result.json", "metrics.txt",
-                                      "report.html", "trace.jsonl", "story.md"}));
+                                      "film.jsonl", "report.html", "trace.jsonl", "story.md"}));
 }
 
 }  // namespace

@@ -2,16 +2,13 @@
 
 #include <algorithm>
 #include <array>
-#include <optional>
 #include <utility>
 #include <vector>
 
-#include "harness/run/blocked_link_watcher.h"
 #include "harness/run/report_secrets.h"
 #include "reports/locales/catalogue.h"
 #include "reports/machine/json_report.h"
 #include "reports/plain_text.h"
-#include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/phrase.h"
 #include "sim/base/text.h"
@@ -19,15 +16,6 @@
 
 namespace logquake::scenario {
 namespace {
-
-/// reports/page/src/scene reads these.
-constexpr auto drawn_kinds = std::to_array<std::string_view>(
-    {"broker.batch-appended", "broker.became-leader", "broker.high-watermark-advanced",
-     "broker.log-loaded", "broker.log-start-moved", "broker.offset-committed",
-     "broker.produce-acknowledged", "client.record-delivered", "connect.record-produced",
-     "connect.record-read", "connect.sink-put", "controller.isr-altered", "group.assigned",
-     "jdbc-sink.rows-written", "jdbc-source.query-started", "kraft.entry-committed",
-     "zookeeper.appended", "zookeeper.delivered"});
 
 /// Kafka's and Connect's own topics have eighty partitions, which nobody wants to see.
 bool is_of_internal_topic(const sim::RecordedFact& fact) {
@@ -41,25 +29,39 @@ bool is_of_internal_topic(const sim::RecordedFact& fact) {
 
 class FactFeed::Lines {
  public:
-  Lines(sim::Simulation& simulation, report::Secrets secrets, std::size_t most)
-      : simulation_(simulation), secrets_(std::move(secrets)), most_(most) {}
+  Lines(report::Secrets secrets, std::size_t most_bytes)
+      : secrets_(std::move(secrets)), most_bytes_(most_bytes) {}
 
-  void add(const sim::TraceEvent& event) {
-    note(links_.look_at(event));
-    if (const auto* started = event.as<sim::NodeStarted>();
-        started != nullptr && started->life == 1)
-      note_group(simulation_.node(started->node));
-    const bool is_fine = event.type->level < sim::Level::info;
-    if (is_fine && !contains(drawn_kinds, event.kind())) return;
+  void add_event(const sim::TraceEvent& event) {
     auto fact = sim::record_of(event);
     if (is_of_internal_topic(fact)) return;
-    if (is_fine) fact.sentence.clear();
     hide_secrets(fact, secrets_);
-    keep(fact, is_fine);
-    if (const auto* struck = event.as<sim::FaultStruck>()) add_korean(struck->sentence());
+    auto json = report::trace_line(fact);
+    // The page makes the Korean sentence of other events from their fields.
+    if (const auto* struck = event.as<sim::FaultStruck>()) {
+      const auto korean = report::korean().render(secrets_.hide(struck->sentence()));
+      json.insert(json.size() - 1, format(R"(,"ko":{})", json_quoted(report::readable(korean))));
+    }
+    event_bytes_ += json.size();
+    kept_.push_back({++count_, false, std::move(json)});
+    if (event_bytes_ <= most_bytes_) return;
+    std::erase_if(kept_, [this](const Line& line) {
+      const bool goes = !line.is_frame && event_bytes_ > most_bytes_ / 2;
+      if (goes) event_bytes_ -= line.json.size();
+      return goes;
+    });
   }
 
-  void look_at_network() { note(links_.look()); }
+  /// Returns false if the next frame must be a whole one.
+  bool add_frame(std::string json) {
+    if (frame_bytes_ > most_bytes_) {
+      std::erase_if(kept_, [](const Line& line) { return line.is_frame; });
+      frame_bytes_ = 0;
+    }
+    frame_bytes_ += json.size();
+    kept_.push_back({++count_, true, std::move(json)});
+    return frame_bytes_ <= most_bytes_;
+  }
 
   std::string json_after(std::int64_t after) const {
     std::string json = "[";
@@ -73,74 +75,41 @@ class FactFeed::Lines {
 
   void clear() {
     kept_.clear();
-    kept_by_sort_ = {};
+    event_bytes_ = frame_bytes_ = 0;
   }
   std::int64_t count() const { return count_; }
 
  private:
   struct Line {
     std::int64_t number = 0;
-    bool is_fine = false;
+    bool is_frame = false;
     std::string json;
   };
 
-  void note(const std::optional<report::BlockedLinks>& blocked) {
-    if (!blocked) return;
-    std::vector<std::string> directions;
-    for (const auto& [from, to] : blocked->directions)
-      directions.push_back(format("[{},{}]", json_quoted(from), json_quoted(to)));
-    keep({.at = blocked->since,
-          .kind = "network.blocked",
-          .level = sim::Level::debug,
-          .fields_json = format(R"({{"directions":[{}]}})", joined(directions, ","))},
-         false);
-  }
-
-  /// The page makes the Korean sentence of other events from their fields.
-  void add_korean(const Phrase& sentence) {
-    auto& json = kept_.back().json;
-    const auto korean = report::korean().render(secrets_.hide(sentence));
-    json.insert(json.size() - 1, format(R"(,"ko":{})", json_quoted(report::readable(korean))));
-  }
-
-  void note_group(const sim::Node& node) {
-    if (node.name().substr(0, node.name().rfind('-')) == node.group()) return;
-    keep({.at = simulation_.now(),
-          .kind = "node.grouped",
-          .level = sim::Level::debug,
-          .fields_json = format(R"({{"node":{},"group":{}}})", json_quoted(node.name()),
-                                json_quoted(node.group()))},
-         false);
-  }
-
-  void keep(const sim::RecordedFact& fact, bool is_fine) {
-    kept_.push_back({++count_, is_fine, report::trace_line(fact)});
-    auto& of_its_sort = kept_by_sort_.at(is_fine ? 1 : 0);
-    if (++of_its_sort <= most_) return;
-    std::erase_if(kept_, [&](const Line& line) {
-      const bool goes = line.is_fine == is_fine && of_its_sort > most_ / 2;
-      if (goes) --of_its_sort;
-      return goes;
-    });
-  }
-
-  sim::Simulation& simulation_;
   report::Secrets secrets_;
-  std::size_t most_;
+  std::size_t most_bytes_;
   std::vector<Line> kept_;
-  std::array<std::size_t, 2> kept_by_sort_{};
+  std::size_t event_bytes_ = 0;
+  std::size_t frame_bytes_ = 0;
   std::int64_t count_ = 0;
-  BlockedLinkWatcher links_{simulation_};
 };
 
-FactFeed::FactFeed(sim::Simulation& simulation, report::Secrets secrets, std::size_t most)
-    : lines_(std::make_shared<Lines>(simulation, std::move(secrets), most)) {
-  simulation.trace().subscribe([lines = std::weak_ptr(lines_)](const sim::TraceEvent& event) {
-    if (const auto alive = lines.lock()) alive->add(event);
+FactFeed::FactFeed(Film::Options film, report::Secrets secrets, std::size_t most_bytes)
+    : lines_(std::make_shared<Lines>(std::move(secrets), most_bytes)) {
+  const auto owner = std::make_shared<Film*>();
+  film.keep = [lines = lines_, owner](std::string frame) {
+    if (!lines->add_frame(std::move(frame))) (*owner)->start_anew();
+  };
+  film_ = std::make_shared<Film>(std::move(film));
+  *owner = film_.get();
+}
+
+void FactFeed::watch(sim::Simulation& simulation) {
+  simulation.trace().subscribe([lines = lines_](const sim::TraceEvent& event) {
+    if (event.type->level >= sim::Level::info) lines->add_event(event);
   });
 }
 
-void FactFeed::look_at_network() { lines_->look_at_network(); }
 std::string FactFeed::json_after(std::int64_t count) const { return lines_->json_after(count); }
 std::int64_t FactFeed::count() const { return lines_->count(); }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <algorithm>
+#include <map>
 #include <stdexcept>
 #include <string>
 #include <vector>
@@ -62,6 +63,14 @@ class JsonRequest {
     expect(json_[key].is_array() && std::all_of(json_[key].begin(), json_[key].end(), is_text), key,
            "a list of strings");
     return json_[key].get<std::vector<std::string>>();
+  }
+  /// Returns the JSON text of each member of the object under `key`.
+  std::map<std::string, std::string> objects(const char* key) const {
+    if (!has(key)) return {};
+    expect(json_[key].is_object(), key, "an object");
+    std::map<std::string, std::string> members;
+    for (const auto& [name, member] : json_[key].items()) members[name] = printed_json(member);
+    return members;
   }
   std::uint64_t number(const char* key, std::uint64_t otherwise) const {
     expect(!has(key) || json_[key].is_number_unsigned(), key, "a whole number from 0 on");

@@ -6,12 +6,10 @@
 #include <utility>
 #include <vector>
 
-#include "harness/document/document_secrets.h"
-#include "harness/run/report_secrets.h"
+#include "harness/run/provisional_report.h"
 #include "harness/scenario/covers_table.h"
 #include "reports/account_text.h"
 #include "reports/judge/harm_explanation.h"
-#include "reports/judge/judge.h"
 #include "reports/locales/catalogue.h"
 #include "reports/outcome.h"
 #include "sim/base/ascii.h"
@@ -22,7 +20,7 @@
 namespace logquake::scenario {
 namespace {
 
-std::string verdict_as_json(std::string_view name, const std::string& headline,
+std::string verdict_as_json(std::string_view name, const Phrase& headline,
                             const report::RunReport& run, bool is_final = false) {
   using Json = nlohmann::ordered_json;
   const auto& korean = report::korean();
@@ -69,9 +67,10 @@ std::string verdict_as_json(std::string_view name, const std::string& headline,
       {"name", name},
       {"final", is_final},
       {"milliseconds", run.simulated / 1ms},
-      {"headline", headline},
+      {"headline", headline.text()},
       {"details", texts_of(details)},
-      {"ko", {{"details", korean_details}}},
+      {"ko", {{"headline", korean.render(headline)}, {"details", korean_details}}},
+      {"is_healthy", account.at_end.empty()},
       {"flows", flows},
       {"harms", harms},
       {"fails_on_data", !run.violations.empty() && run.violations.front().allow.has_value()}};
@@ -81,23 +80,9 @@ std::string verdict_as_json(std::string_view name, const std::string& headline,
 }  // namespace
 
 report::RunReport provisional_report(const Stage& stage) {
-  report::RunReport run;
+  auto run = provisional_report(stage.scenario(), stage.world().flows(false), stage.account(),
+                                stage.findings());
   run.simulated = stage.now();
-  run.covers = covers_of(stage.scenario());
-  run.account = std::make_shared<report::Account>(stage.account());
-  run.flows = stage.world().flows(false);
-  // Data in flight is not an outage while the session lasts.
-  for (auto& flow : run.flows)
-    std::erase_if(flow.causes,
-                  [](const auto& cause) { return cause.harm == report::Harm::outage; });
-  report::RunEnd so_far{.phase = report::RunEnd::Phase::serving};
-  for (const auto* found : stage.findings()) {
-    std::ranges::copy(found->violations(), std::back_inserter(run.violations));
-    std::ranges::copy(found->anomalies(), std::back_inserter(run.anomalies));
-    std::ranges::copy(found->doubts(), std::back_inserter(so_far.doubts));
-  }
-  store_judgement(report::judge(run, stage.scenario().bans, so_far), run);
-  hide_secrets(run, secrets_of(stage.scenario().document));
   return run;
 }
 
@@ -120,7 +105,7 @@ std::string provisional_verdict_json(const report::RunReport& so_far) {
     const auto is_stall = [](const auto& each) { return each.metric.ends_with("seconds"); };
     const auto stall = std::ranges::find_if(states, is_stall);
     const auto& worst = stall != states.end() ? *stall : states.front();
-    return verdict_as_json("no-violation", format("No violation, but {}", worst.sentence), so_far);
+    return verdict_as_json("no-violation", Phrase("No violation, but {}", worst.sentence), so_far);
   }
   if (std::ranges::none_of(so_far.flows, [](const auto& flow) { return flow.total > 0; }))
     return verdict_as_json("no-data", "No violation, but no records or rows to check yet", so_far);

@@ -76,8 +76,10 @@ class SteppedRun::Driver {
       : options(std::move(given)),
         scenario(stepped_scenario_of(original, options)),
         steps(scenario.steps),
-        open(scenario,
-             {.seed = options.seed, .watch = options.watch, .invariants = options.invariants}) {
+        open(scenario, {.seed = options.seed,
+                        .watch = options.watch,
+                        .invariants = options.invariants,
+                        .film = options.film}) {
     open.play();
     open.on_stage([this](Stage& stage, StepPlayer&) {
       now = stage.now();

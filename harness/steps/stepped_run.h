@@ -17,6 +17,8 @@
 
 namespace logquake::scenario {
 
+class Film;
+
 struct SteppedRunOptions {
   std::uint64_t seed = 1;
   std::vector<Invariant> invariants{};
@@ -24,6 +26,8 @@ struct SteppedRunOptions {
   std::function<void(sim::Simulation&)> watch{};
   /// Whether the first step waits for a settled platform, unless the scenario has `first-start`.
   bool settles = true;
+  /// As RunRequest::film.
+  std::shared_ptr<Film> film{};
 };
 
 /// What a stepped run of the scenario reads: with the settings that the seed picks, without random

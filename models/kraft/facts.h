@@ -26,7 +26,7 @@ struct RoleChanged {
   std::int64_t log_end = 0;
   LOGQUAKE_FIELDS(id, role, epoch, leader, voted, log_end);
   std::string sentence() const {
-    return format("KRaft voter {} is {} in epoch {}", id, role, epoch);
+    return format("is {} in epoch {} of the KRaft quorum", role, epoch);
   }
   std::string state() const { return format("{}, epoch {}", role, epoch); }
   std::string subject() const { return format("KRaft voter {}", id); }

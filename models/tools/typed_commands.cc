@@ -202,7 +202,8 @@ class TextReader {
     const auto begin = at_;
     const auto line = text_.substr(at_, std::min(text_.find('\n', at_), text_.size()) - at_);
     const bool is_windows = first_word(line).find('\\') != std::string_view::npos ||
-                            line.find(".bat ") != std::string_view::npos;
+                            line.find(".bat ") != std::string_view::npos ||
+                            trimmed_value(line).ends_with(" ^");
     auto read = read_shell_command(text_, at_, is_windows ? Shell::windows : Shell::posix);
     at_ = read.end;
     const bool was_piped = std::exchange(is_piped_, read.ending == "|");
@@ -212,7 +213,14 @@ class TextReader {
                       : is_one_of(carriers, first)                 ? carried_tool(read.words)
                                                                    : read.words.end();
     if (tool != read.words.end()) {
-      for (auto& problem : read.problems) done_.problems.push_back(std::move(problem));
+      // The tool's folder does not matter, so it may be $KAFKA_HOME.
+      const auto options = tool + 1 == read.words.end() ? read.end : (tool + 1)->offset;
+      for (auto& problem : read.problems) {
+        const bool is_in_folder = problem.offset >= tool->offset && problem.offset < options &&
+                                  text_[problem.offset] == '$';
+        if (!is_in_folder && !is_one_of(starters, tool_name(tool->text)))
+          done_.problems.push_back(std::move(problem));
+      }
       read.words.erase(read.words.begin(), tool);
       add(std::move(read), begin);
     } else if (is_one_of(writers, first) && !was_piped) {

@@ -176,7 +176,7 @@ class Packer {
             {"lesson", lesson_json()},
             {"thinned", thinned_json()},
             {"machines", machines_json()},
-            {"blocked", blocked_json()},
+            {"film", report_.film},
             {"texts", texts_.all()},
             {"kinds", kinds_json()},
             {"templates", templates_json()},
@@ -188,18 +188,6 @@ class Packer {
             {"anomalies", anomalies_json()},
             {"scopes", scopes_json()},
             {"columns", columns_json()}};
-  }
-
-  Json blocked_json() const {
-    if (!report_.blocked_links) return nullptr;
-    Json out = Json::array();
-    for (const auto& [since, directions] : *report_.blocked_links) {
-      Json pairs = Json::array();
-      for (const auto& [from, to] : directions)
-        pairs.push_back(Json::array({machine_of(from), machine_of(to)}));
-      out.push_back({{"since", microseconds(since)}, {"directions", std::move(pairs)}});
-    }
-    return out;
   }
 
   Json scopes_json() const {

@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "reports/locales/catalogue.h"
 #include "sim/base/phrase.h"
 
 namespace logquake::report {
@@ -12,6 +13,12 @@ nlohmann::ordered_json phrase_json(const Phrase& phrase) {
   if (phrase.pattern() != phrase.text()) json["template"] = phrase.pattern();
   for (const auto& each : phrase.arguments()) json["arguments"].push_back(phrase_json(each));
   return json;
+}
+
+nlohmann::ordered_json bilingual_json(const Phrase& phrase) {
+  const auto translated = phrase.pattern().empty() ? phrase.text() : korean().render(phrase);
+  if (translated == phrase.text()) return translated;
+  return nlohmann::ordered_json::array({phrase.text(), translated});
 }
 
 Phrase phrase_of_json(const nlohmann::ordered_json& json) {

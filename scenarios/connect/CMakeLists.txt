@@ -32,6 +32,7 @@ logquake_library(connect_system
     ledger/overwrites.cc
     ledger/polling_evidence.cc
     ledger/query_answer.cc
+    ledger/pipeline_picture.cc
     ledger/row_times.cc
     ledger/table_comparison.cc
     ledger/wal_outcomes.cc

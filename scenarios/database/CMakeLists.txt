@@ -8,6 +8,7 @@ logquake_library(database_system
     checkers/row_versions.cc
     checkers/tables_equal_log.cc
     checkers/transactions_survive.cc
+    ledger/table_cards.cc
     ledger/databases.cc
     ledger/divergence.cc
     ledger/replica_flows.cc

@@ -51,6 +51,9 @@ logquake_library(kafka_system
     ledger/readers.cc
     ledger/record_fates.cc
     ledger/send_times.cc
+    ledger/group_picture.cc
+    ledger/replication_picture.cc
+    ledger/topic_cards.cc
     ledger/topic_reader.cc
     ledger/topic_reader_causes.cc
     ledger/topics.cc
@@ -69,6 +72,9 @@ logquake_library(kafka_system
     views/group_monitor.cc
     views/clean_history.cc
     views/client_troubles.cc
+    views/cluster_picture.cc
+    views/committed_offsets.cc
+    views/producer_picture.cc
     views/cluster_view.cc
     views/reader_positions.cc
     views/quorum_view.cc
@@ -105,7 +111,8 @@ logquake_library(kafka_system
     world/cluster_world.cc
     world/longest_timeout.cc
     world/platform.cc
-  PUBLIC logquake::scenario_common)
+  PUBLIC logquake::scenario_common
+  PRIVATE logquake::zookeeper_system nlohmann_json::nlohmann_json)
 target_sources(logquake_interpreters PRIVATE
   wire/authorization.cc
   wire/broker_security.cc

@@ -14,6 +14,7 @@ logquake_library(platform
     ledger/leads_to_items.cc
     ledger/leads_to_verdict.cc
     ledger/ledger.cc
+    ledger/ledger_picture.cc
     ledger/program_records.cc
     ledger/unsent_causes.cc
     plan/pipeline.cc

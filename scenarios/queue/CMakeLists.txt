@@ -8,5 +8,6 @@ logquake_library(queue_system
     queue_subsystem.cc
     system.cc
     workloads/queue_clients.cc
+    views/queue_picture.cc
     world/queue_world.cc
   PUBLIC logquake::kafka_system logquake::queue)

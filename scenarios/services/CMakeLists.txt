@@ -15,5 +15,6 @@ logquake_library(services_system
     views/service_monitor.cc
     views/handled_records.cc
     workloads/visitors.cc
+    views/service_picture.cc
     world/apps_world.cc
   PUBLIC logquake::database_system logquake::kafka_system logquake::services)

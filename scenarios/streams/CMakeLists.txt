@@ -17,5 +17,6 @@ logquake_library(streams_system
     views/committed_work.cc
     views/task_lives.cc
     workloads/records_workload.cc
+    views/streams_picture.cc
     world/streams_world.cc
   PUBLIC logquake::kafka_system logquake::streams)

@@ -34,6 +34,8 @@ add_library(logquake_zookeeper_system
   checkers/tree.cc
   checkers/watches.cc
   checkers/writes.cc
+  views/quorum_picture.cc
+  views/znode_picture.cc
   views/znode_history.cc
   checkers/zxid_order.cc
   plan/ensemble.cc

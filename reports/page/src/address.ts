@@ -2,7 +2,7 @@
 // #t=64186.25&find=orders-0&lang=ko, times in milliseconds.
 
 import { effect } from "@preact/signals";
-import type { Page } from "./page";
+import { type Page, first_language } from "./page";
 
 export function read_address(page: Page, address: string): void {
   const values = new URLSearchParams(address.replace(/^#/, ""));
@@ -46,7 +46,7 @@ function written(page: Page): string {
   if (page.tab.value !== (page.tabs[0] ?? "")) values.set("tab", page.tab.value);
   if (page.figure.value) values.set("figure", page.figure.value);
   if (page.station.value >= 0) values.set("station", String(page.station.value + 1));
-  if (page.language.value !== (page.run.header.language ?? "en")) values.set("lang", page.language.value);
+  if (page.language.value !== first_language(page.run)) values.set("lang", page.language.value);
   if (document.documentElement.dataset.theme) values.set("theme", document.documentElement.dataset.theme);
   return values.toString();
 }

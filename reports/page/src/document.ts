@@ -2,7 +2,7 @@
 
 import { effect } from "@preact/signals";
 import type { Finding } from "./data/block";
-import type { Page } from "./page";
+import type { Language, Page } from "./page";
 import { translate_document } from "./translated";
 import { words_in } from "./words";
 
@@ -55,6 +55,7 @@ export function link_document(page: Page, root: HTMLElement): void {
     if (box.scrollWidth > box.clientWidth) box.tabIndex = 0;
 
   translate_document(page);
+  offer_language(page);
   effect(() => {
     const language = page.language.value;
     for (const button of document.querySelectorAll<HTMLElement>("button.time")) button.title = words_in(language).show;
@@ -63,6 +64,19 @@ export function link_document(page: Page, root: HTMLElement): void {
       button.lang = language;
     }
   });
+}
+
+function offer_language(page: Page): void {
+  const button = document.createElement("button");
+  button.type = "button";
+  button.className = "take";
+  button.id = "language";
+  effect(() => {
+    button.textContent = words_in(page.language.value).language;
+    button.lang = page.language.value === "en" ? "ko" : "en";
+  });
+  button.addEventListener("click", () => (page.language.value = button.lang as Language));
+  document.querySelector("main")!.prepend(button);
 }
 
 /** The time that an element tells becomes a button. */

@@ -8,7 +8,7 @@ import { Block, known_version } from "./data/block";
 import { Run } from "./data/run";
 import { link_document } from "./document";
 import { listen_to_keys } from "./keys";
-import { Page } from "./page";
+import { Page, first_language } from "./page";
 import { compare } from "./pair";
 import { Chosen, Events, Help, LessonBar, Picture, Tables, Toolbar, TourBar, Way } from "./panels";
 import { Tour } from "./tour";
@@ -47,7 +47,7 @@ function App({ pages, root }: { pages: Page[]; root: HTMLElement }) {
 /** Where a reader begins: with a lesson's whole day, at what broke, at the first fault, else with the whole run. */
 function begin(page: Page): void {
   const { violations, faults, lesson } = page.run.header;
-  page.language.value = page.run.header.language ?? "en";
+  page.language.value = first_language(page.run);
   if (lesson) return;
   const proof = violations[0]?.facts.at(-1);
   if (proof !== undefined) page.select(proof);

@@ -22,6 +22,9 @@ export const scene_tab = "scene";
 
 export type Language = "en" | "ko";
 
+/** A report opens in Korean if its writer or its reader's browser prefers that. */
+export const first_language = (run: Run): Language => (run.header.language === "ko" || navigator.language.startsWith("ko") ? "ko" : "en");
+
 /** What two runs side by side have in common: one time line, one pointer, one search. */
 function common_look() {
   return {
@@ -96,7 +99,7 @@ export class Page {
     this.has_answers = run.messages.answers.some((answer) => answer > 0);
     this.drawn_views = views.filter((view) => view.figure);
     if (this.has_answers || this.drawn_views.length) this.tabs.push(figures_tab);
-    const has_scene = run.header.kinds.some(({ name }) => ["broker.leader-elected", "zookeeper.looking"].includes(name));
+    const has_scene = /"(partitions|quorums|cards)":\{/.test(run.header.film ?? "");
     if (has_scene) this.tabs.push(scene_tab);
     this.tab.value ||= this.tabs[0] ?? "";
     this.instant.value ||= run.end;

@@ -3,21 +3,16 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import * as korean from "korean";
 import { event_in_korean, state_in_korean } from "../src/data/korean";
-import { first_prompt, interpret } from "../src/play/console_input";
-import { presets } from "../src/play/presets";
+import { interpret, is_incomplete } from "../src/play/console_input";
 import { english } from "../src/play/english";
+import { folded } from "../src/play/folded_events";
+import { presets } from "../src/play/presets";
+import { new_terminal } from "../src/play/terminal";
+import { gap, shown_offsets } from "../src/scene/columns";
+import { Film } from "../src/scene/film";
 import { ranges } from "../src/scene/parts";
-import { compare, struct_field } from "../src/scene/pipeline";
-import { gap, shown_offsets } from "../src/scene/replication";
-import { Scene } from "../src/scene/scene";
 import { scene_words } from "../src/scene/words";
 import { words_in } from "../src/words";
-
-function scene_of(...facts) {
-  const scene = new Scene();
-  facts.forEach(([kind, node, fields], at_ns) => scene.apply({ at_ns, kind, node, fields }));
-  return scene;
-}
 
 test("the columns of a log ascend, fit, and show its end and its anchor", () => {
   for (let count = 5; count < 25; count++)
@@ -30,72 +25,61 @@ test("the columns of a log ascend, fit, and show its end and its anchor", () => 
       }
 });
 
-test("ranges name exactly their numbers", () => assert.equal(ranges([9, 3, 5, 4, 4, 11]), "3–5, 9, 11"));
+test("ranges name exactly their offsets", () =>
+  assert.equal(ranges([[9, 9], [3, 4], [4, 5], [11, 11]].map(([first, last]) => ({ first, last }))), "3–5, 9, 11"));
 
-test("only acknowledged records from a new leader's start on are lost, also late ones", () => {
-  const partition = "t-0";
-  const ack = (epoch, offset, acks = 1) => ["broker.produce-acknowledged", "", { partition, epoch, base_offset: offset, last_offset: offset, acks }];
-  const { replication } = scene_of(
-    ["broker.leader-elected", "", { partition, leader: 1, epoch: 0 }],
-    ack(0, 0), ack(0, 1), ack(0, 2, 0),
-    ["broker.became-leader", "", { partition, epoch: 1, epoch_start: 1 }],
-    ack(1, 1), ack(0, 3),
-  );
-  assert.deepEqual(replication.partitions.get(partition).lost.map(({ offset, epoch }) => [offset, epoch]), [[1, 0], [3, 0]]);
+test("a film gives the picture of any instant, and a whole frame replaces everything", () => {
+  const film = new Film();
+  film.add({ at_ns: 1, changes: { metrics: { a: 1, b: 0 } } });
+  film.add({ at_ns: 5, changes: { metrics: { a: null, c: 3 } } });
+  film.add({ at_ns: 9, is_whole: true, changes: { metrics: { c: 4 } } });
+  assert.deepEqual([9, 0, 4, 5].map((at_ns) => Object.fromEntries(film.at(at_ns).metrics)), [{ c: 4 }, {}, { a: 1, b: 0 }, { b: 0, c: 3 }]);
 });
 
-test("a chain of voters is one side, and has a majority only if one of them reaches it", () => {
-  const voters = ["a", "b", "c", "d", "e", "f"];
-  const sides = (is_cut) => {
-    const directions = voters.flatMap((one, i) => voters.filter((_, j) => i < j && is_cut(i, j)).map((other) => [one, other]));
-    const { network } = scene_of(...voters.map((node) => ["node.started", node, { node }]), ["network.blocked", "", { directions }]);
-    return network.sides(voters).map(({ nodes, has_majority }) => [nodes.join(""), has_majority]);
+test("repeated events are folded, but not across a fault", () => {
+  const failure = (offset) => ({ node: "consumer-1", kind: "failed", sentence: `could not commit ${offset}` });
+  const lines = folded([failure(1), { kind: "fault.struck", sentence: "kill" }, failure(2), { kind: "elected", sentence: "leader" }, failure(3)]);
+  assert.deepEqual(lines.map(({ fact, times }) => `${times} ${fact.sentence}`), ["2 could not commit 3", "1 leader", "1 kill", "1 could not commit 1"]);
+});
+
+function console_on(nodes) {
+  let terminal = new_terminal;
+  return (line) => {
+    assert.ok(!is_incomplete(line, terminal), line);
+    const { steps, printed, change } = interpret(line, terminal, { nodes: new Map(Object.entries(nodes)) }, english);
+    terminal = { ...terminal, ...change };
+    return steps?.join("|").replace(" within=0s", "") ?? printed;
   };
-  assert.deepEqual(sides((i, j) => j > i + 1), [["abcdef", false]]);
-  assert.deepEqual(sides((i, j) => i < 2 && j >= 2), [["cdef", true], ["ab", false]]);
-  assert.deepEqual(sides((i, j) => i < 3 && j >= 3), [["abc", false], ["def", false]]);
-});
-
-test("links follow a node's group, whatever the user has named it", () => {
-  const { network } = scene_of(["node.grouped", "", { node: "shop-db", group: "database" }]);
-  assert.deepEqual(["connect-1", "billing-1", "broker-1"].map((node) => network.are_linked("shop-db", node)), [true, true, false]);
-  assert.ok(network.are_linked("broker-1", "billing-1"));
-});
-
-test("a target row is stale only if its source row once had its values", () => {
-  const row = (kind, table, key, id, status) => [`database.row-${kind}`, "database-1",
-    { table, key, key_before: key, row: [{ column: "id", value: id }, { column: "status", value: status }] }];
-  const source = (kind, id, status) => row(kind, "shop.t", id, id, status);
-  const copy = (key, id, status) => row("inserted", "copy.t", key, id, status);
-  const { tables } = scene_of(
-    ...["1", "2", "3", "4", "5"].map((id) => source("inserted", id, "new")),
-    source("updated", "1", "paid"), source("deleted", "2", "new"),
-    copy("a", "1", "new"), copy("b", "2", "new"), copy("c", "3", "new"), copy("d", "3", "new"), copy("e", "4", "NEW"),
-  );
-  const states = compare(tables.all.get("shop.t"), tables.all.get("copy.t")).map(({ key, state }) => `${key} ${state}`);
-  assert.deepEqual(states, ["1 stale", "2 deleted", "3 equal", "3 duplicate", "4 equal", "5 missing"]);
-});
-
-test("a field of a change event is that of its new row", () => {
-  const event = "Struct{before=Struct{id=1,name=a},after=Struct{id=1,name=b},source=Struct{name=cdc},op=u}";
-  assert.deepEqual(["id", "name", "age"].map((name) => struct_field(event, name)), ["1", "b", undefined]);
-});
+}
 
 test("the console follows the prompts of tutorials", () => {
-  let prompt = first_prompt;
-  const step = (line) => {
-    const next = interpret(line, prompt, "database-1");
-    prompt = next.prompt;
-    return next.step?.replace(" within=0s", "");
-  };
-  assert.equal(step("$ kafka-topics.sh --list"), "shell operator-1: kafka-topics.sh --list");
-  assert.equal(step('mysql -u root -ptest1357 shop -e "select 1"'), "query database-1 use=shop: select 1");
-  assert.equal(step("mariadb -u root -p"), undefined);
-  assert.equal(step("use mydb;"), "query database-1: use mydb;");
-  assert.equal(step("mysql> commit;"), "query database-1 use=mydb: commit;");
-  assert.equal(step("exit"), undefined);
-  assert.equal(step(".\\bin\\windows\\kafka-console-producer.bat --topic t"), undefined);
-  assert.equal(step("exit"), "shell operator-1: .\\bin\\windows\\kafka-console-producer.bat --topic t\n>exit");
+  const enter = console_on({ db: { tier: "database" } });
+  assert.equal(enter("$ kafka-topics.sh --list"), "shell operator-1: kafka-topics.sh --list");
+  assert.equal(enter('mysql -u root -ptest1357 shop -e "select 1"'), "query db use=shop: select 1");
+  assert.equal(enter("mariadb -u root -p shop"), "query db: use shop;");
+  assert.equal(enter("mysql> commit;"), "query db: commit;");
+  assert.equal(enter("exit"), "");
+  assert.equal(enter("psql -p 5432 -U postgres shop"), "");
+  assert.equal(enter("shop=# select 1;"), "query db use=shop: select 1;");
+  assert.equal(enter("\\q"), "");
+  assert.equal(enter(".\\bin\\windows\\kafka-console-producer.bat --topic t"), "");
+  assert.equal(enter("exit"), "shell operator-1: .\\bin\\windows\\kafka-console-producer.bat --topic t\n>exit");
+});
+
+test("the console keeps files, and waits for the rest of a command", () => {
+  const enter = console_on({});
+  const file = 'cat > a.json <<EOF\n{"name": "a"}\nEOF';
+  assert.equal(enter(file), "");
+  assert.equal(enter("cat a.json"), '{"name": "a"}\n');
+  assert.equal(enter("curl -d @a.json localhost:8083"), `shell operator-1: ${file}\ncurl -d @a.json localhost:8083`);
+  for (const start of ["cat > a <<EOF\nx", "curl ^", "curl `", '{"name":']) assert.ok(is_incomplete(start, new_terminal), start);
+});
+
+test("the console starts, finds and stops servers", () => {
+  const enter = console_on({ "broker-1": { tier: "broker", state: "up" }, "broker-2": { tier: "broker", state: "down" } });
+  assert.equal(enter("$KAFKA_HOME/bin/kafka-server-start.sh $KAFKA_HOME/config/server.properties"), "start broker-2");
+  assert.equal(enter("bin/kafka-server-stop.sh"), "kill broker-1");
+  assert.equal(enter(`kill -9 ${/java +(\d+)/.exec(enter("lsof -i :9092"))[1]}`), "kill broker-1");
 });
 
 test("an event is rendered from its fields, and a special case has its own template", () => {

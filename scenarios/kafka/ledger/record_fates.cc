@@ -45,6 +45,15 @@ RecordFates::RecordFates(const PartitionRecords& records, RecordNumber end,
   find_retries();
 }
 
+void RecordFates::await_leader() {
+  const auto& records = *records_;
+  if (records.is_led || records.replicas < 2) return;
+  for (auto number = end_; number-- > records.begin() && records[number].at > records.led_since;) {
+    if ((*this)[number] == Fate::lost && records[number].epoch == records.epoch.value())
+      fates_[index_of(number)] = Fate::leaderless;
+  }
+}
+
 // A cleaner's report is not enough: only a tombstone, or a record whose key was written again, may
 // be compacted away.
 void RecordFates::explain_missing() {

@@ -20,6 +20,10 @@ class RecordFates {
   RecordFates(const PartitionRecords& records, RecordNumber end, const BrokerView& brokers,
               sim::Simulation* simulation);
 
+  /// For a run that goes on. Until a partition has a new leader, a follower may still receive what
+  /// the old one has sent, so none of that counts as lost.
+  void await_leader();
+
   const PartitionRecords& records() const { return *records_; }
   const BrokerView& brokers() const { return *brokers_; }
   RecordNumber end() const { return end_; }

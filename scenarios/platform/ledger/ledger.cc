@@ -263,10 +263,16 @@ std::vector<RecordFates> Ledger::fates_now() const {
   return fates;
 }
 
+std::vector<RecordFates> Ledger::fates_of(bool has_settled) const {
+  auto fates = fates_now();
+  if (!has_settled && outside_ == nullptr) std::ranges::for_each(fates, &RecordFates::await_leader);
+  return fates;
+}
+
 std::vector<report::Flow> Ledger::flows(bool has_settled) {
   std::optional<Readers::Checkpoint> checkpoint;
   if (!has_settled) checkpoint.emplace(readers_);
-  const auto fates = fates_now();
+  const auto fates = fates_of(has_settled);
   std::vector<report::Flow> all;
   const auto add = [&all](std::vector<report::Flow> more) {
     std::ranges::move(more, std::back_inserter(all));
@@ -305,6 +311,12 @@ std::vector<report::Flow> Ledger::flows(bool has_settled) {
   return all;
 }
 
+void Ledger::inspect(bool has_settled, const ConnectorFlowsLink::Reader& read) {
+  const Readers::Checkpoint checkpoint(readers_);
+  const auto fates = fates_of(has_settled);
+  read(connector_flows(fates, has_settled));
+}
+
 void Ledger::start_load() { load_began_ = simulation_.now(); }
 
 void Ledger::end_steps(const ClusterView& cluster) {
@@ -320,6 +332,7 @@ void Ledger::end_steps(const ClusterView& cluster) {
 }
 
 std::vector<report::Timing> Ledger::timings(const std::vector<report::Flow>& last_flows) {
+  const Readers::Checkpoint checkpoint(readers_);
   const auto now = simulation_.now();
   auto all = topics_.timings(now);
   for (const auto& reader : readers_.all()) {

@@ -42,6 +42,9 @@ class Ledger {
   bool has_pending_items();
   /// Before the run has settled, this changes nothing.
   std::vector<report::Flow> flows(bool has_settled);
+  /// Calls `read` with the fate of each record and the flows of the connectors. It changes nothing.
+  void inspect(bool has_settled, const ConnectorFlowsLink::Reader& read);
+  const Topics& topics() const { return topics_; }
   void start_load();
   /// Notes what the test has committed. The catch-up that follows reads the rest without the test.
   void end_steps(const ClusterView& cluster);
@@ -56,6 +59,7 @@ class Ledger {
   bool has_programs() const { return !programs_.processes().all().empty(); }
 
  private:
+  std::vector<RecordFates> fates_of(bool has_settled) const;
   traffic::MissingOutputs missing_outputs();
   void retire_old_records(PartitionRecords& records);
   ConnectorFlows connector_flows(const std::vector<RecordFates>& fates, bool has_settled);

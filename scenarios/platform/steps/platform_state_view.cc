@@ -3,14 +3,13 @@
 #include <algorithm>
 #include <utility>
 
-#include "models/broker/group_facts.h"
 #include "models/connect/facts.h"
-#include "models/protocol/internal_topics.h"
 #include "models/zookeeper/ensemble_facts.h"
 #include "scenarios/common/database_users.h"
 #include "scenarios/common/listening.h"
 #include "scenarios/database/ledger/databases.h"
 #include "scenarios/kafka/views/clean_history.h"
+#include "scenarios/kafka/views/committed_offsets.h"
 #include "scenarios/kafka/views/quorum_view.h"
 #include "scenarios/platform/views/platform_sight.h"
 #include "scenarios/platform/views/replica_contents.h"
@@ -42,7 +41,7 @@ class PlatformStateView : public StateView {
     kraft_.on_fact(event);
     databases_.on_fact(event);
     track_zookeeper(event);
-    track_commits(event);
+    committed_.on_fact(event, *cluster_);
     if (const auto* appended = event.as<kafka::BatchAppended>();
         appended != nullptr && !is_internal(appended->partition))
       contents_.add(*appended);
@@ -64,7 +63,7 @@ class PlatformStateView : public StateView {
     state.controller = controller && cluster_->has_controller() ? broker_node(*controller) : "";
     state.quorum = plan_.cluster.release.features.kraft ? kraft_.members() : zookeeper_;
     state.groups = sight_.groups();
-    for (const auto& [group, offsets] : committed_) {
+    for (const auto& [group, offsets] : committed_.by_group()) {
       auto& shown = state.groups[group].committed;
       shown.clear();
       for (const auto& [partition, offset] : offsets) shown[to_string(partition)] = offset;
@@ -89,39 +88,6 @@ class PlatformStateView : public StateView {
       zookeeper_[node].role = "looking";
     } else if (const auto lost = zookeeper_.find(machine_lost(event)); lost != zookeeper_.end()) {
       lost->second.role = "down";
-    }
-  }
-
-  /// Not ClusterView::committed(), which hides a commit that goes back without moving a consumer.
-  void track_commits(const sim::TraceEvent& event) {
-    if (const auto* commit = event.as<kafka::OffsetCommitted>()) {
-      committed_[commit->group][commit->partition] = commit->offset.value();
-    } else if (const auto* expired = event.as<kafka::OffsetExpired>()) {
-      committed_[expired->group].erase(expired->partition);
-    } else if (const auto* deleted = event.as<kafka::OffsetDeleted>()) {
-      committed_[deleted->group].erase(deleted->partition);
-    } else if (const auto* loaded = event.as<kafka::GroupsLoaded>()) {
-      keep_only_loaded(*loaded);
-    }
-  }
-
-  /// A new coordinator may lack commits. One that it has but nobody acknowledged does not count.
-  void keep_only_loaded(const kafka::GroupsLoaded& fact) {
-    const auto partitions = std::ranges::count_if(cluster_->partitions(), [](const auto& each) {
-      return each.first.topic == kafka::offsets_topic;
-    });
-    if (partitions == 0) return;
-    for (auto& [group, offsets] : committed_) {
-      const auto home = kafka::offsets_partition(group, static_cast<std::int32_t>(partitions));
-      if (fact.partition != home) continue;
-      for (auto& [partition, offset] : offsets) {
-        std::int64_t left = -1;
-        for (const auto& each : fact.loaded) {
-          if (each.group == group && each.partition == partition)
-            left = std::max(left, each.offset.value());
-        }
-        offset = std::min(offset, left);
-      }
     }
   }
 
@@ -184,8 +150,7 @@ class PlatformStateView : public StateView {
   ledger::Databases databases_;
   ReplicaContents contents_;
   std::map<std::string, PlatformState::QuorumMember> zookeeper_;
-  std::map<std::string, std::map<kafka::TopicPartition, std::int64_t>>
-      committed_;  // by group and partition
+  CommittedOffsets committed_;
   sim::EventId last_change_{};
   bool are_tables_stale_ = true;
 };

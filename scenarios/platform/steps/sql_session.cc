@@ -1,6 +1,7 @@
 #include "scenarios/platform/steps/sql_session.h"
 
 #include "scenarios/common/database_users.h"
+#include "scenarios/platform/steps/console_steps.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
@@ -14,6 +15,13 @@ void SqlSession::run(sim::Node& node, const database::ConnectionSettings& server
   if (!client_ || (!client_->in_transaction() && !client_->is_valid(2s))) {
     client_.reset();
     auto connected = database::DatabaseClient::connect(node, server);
+    // The console logs in to the server's first database, which a student may have dropped.
+    if (!connected && connected.error().code == database::SqlErrorCode::unknown_database &&
+        task.step.verb == query_verb && !task.step.options.contains("use")) {
+      auto without_database = server;
+      without_database.database.clear();
+      connected = database::DatabaseClient::connect(node, without_database);
+    }
     if (!connected) return task.note_error(to_string(connected.error()));
     client_.emplace(std::move(*connected));
   }

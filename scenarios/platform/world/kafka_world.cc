@@ -9,10 +9,12 @@
 #include "scenarios/common/listening.h"
 #include "scenarios/connect/world/blocked_connectors.h"
 #include "scenarios/database/plan/postgres_support.h"
+#include "scenarios/kafka/views/cluster_picture.h"
 #include "scenarios/kafka/views/quorum_view.h"
 #include "scenarios/kafka/world/open_transactions.h"
 #include "scenarios/platform/ledger/client_states.h"
 #include "scenarios/platform/ledger/ledger.h"
+#include "scenarios/platform/ledger/ledger_picture.h"
 #include "scenarios/platform/ledger/stalls.h"
 #include "scenarios/platform/workloads/cluster_operations.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
@@ -21,6 +23,8 @@
 #include "scenarios/platform/world/idle_load.h"
 #include "scenarios/platform/world/step_dispatch.h"
 #include "scenarios/platform/world/warm_up.h"
+#include "scenarios/zookeeper/views/quorum_picture.h"
+#include "scenarios/zookeeper/views/znode_picture.h"
 #include "sim/base/format.h"
 #include "sim/base/phrase.h"
 #include "sim/trace/kernel_facts.h"
@@ -331,6 +335,14 @@ Sight KafkaWorld::sight() const {
   }
   if (!faults.rows.empty()) tables.push_back(std::move(faults));
   return tables;
+}
+
+void KafkaWorld::add_picture_sources(PictureSources& sources) const {
+  sources.push_back(ensemble_picture());
+  sources.push_back(znode_picture());
+  sources.push_back(cluster_picture(plan_, cluster_.view()));
+  sources.push_back(ledger::ledger_picture(*ledger_, cluster_.view(), connect_.obstacles()));
+  sources.push_back(producer_picture(ledger_->left_out_topics()));
 }
 
 std::vector<report::Flow> KafkaWorld::flows(bool has_settled) const {

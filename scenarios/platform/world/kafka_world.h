@@ -58,6 +58,7 @@ class KafkaWorld : public ServersWorld, public SteppedWorld {
   std::vector<report::LinkStatus> links() const override;
   ledger::Readers* readers() const override;
   Sight sight() const override;
+  void add_picture_sources(PictureSources& sources) const override;
   std::shared_ptr<const StepResult> begin_step(const ClientCall& step) override;
   void set_working(bool is_working) override;
   bool has_recovered() const override;

@@ -19,6 +19,7 @@
 #include "scenarios/queue/excuses.h"
 #include "scenarios/queue/facts.h"
 #include "scenarios/queue/ledger/queue_flows.h"
+#include "scenarios/queue/views/queue_picture.h"
 #include "scenarios/queue/views/queue_view.h"
 #include "scenarios/queue/workloads/queue_clients.h"
 #include "sim/base/phrase.h"
@@ -136,6 +137,10 @@ class QueueWorld : public World {
     for (const auto& publisher : publishers_)
       all.push_back(publisher->writes.timing("publishers", "RabbitMQ"));
     return all;
+  }
+
+  void add_picture_sources(PictureSources& sources) const override {
+    sources.push_back(queue_picture(view_));
   }
 
   std::map<std::string, std::int64_t> counts() const override {

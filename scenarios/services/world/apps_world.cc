@@ -20,6 +20,7 @@
 #include "scenarios/services/checkers/checkers.h"
 #include "scenarios/services/excuses.h"
 #include "scenarios/services/ledger/listener_flows.h"
+#include "scenarios/services/views/service_picture.h"
 #include "scenarios/services/workloads/visitors.h"
 #include "sim/base/format.h"
 #include "sim/base/phrase.h"
@@ -284,6 +285,10 @@ class AppsWorld : public World {
       all.push_back(
           callers_[at]->writes.timing("clients", Phrase("service {}", plan_.requests[at].service)));
     return all;
+  }
+
+  void add_picture_sources(PictureSources& sources) const override {
+    sources.push_back(service_picture());
   }
 
   std::map<std::string, std::int64_t> counts() const override {

@@ -17,6 +17,7 @@
 #include "scenarios/streams/excuses.h"
 #include "scenarios/streams/ledger/streams_flows.h"
 #include "scenarios/streams/views/streams_instances.h"
+#include "scenarios/streams/views/streams_picture.h"
 #include "scenarios/streams/workloads/records_workload.h"
 #include "sim/base/format.h"
 #include "sim/base/phrase.h"
@@ -135,6 +136,10 @@ class StreamsWorld : public World {
         lines.push_back(Phrase("{} has processed no record", application.id()));
     }
     return lines;
+  }
+
+  void add_picture_sources(PictureSources& sources) const override {
+    sources.push_back(streams_picture());
   }
 
   std::map<std::string, std::int64_t> counts() const override {

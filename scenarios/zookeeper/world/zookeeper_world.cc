@@ -1,6 +1,7 @@
 #include "scenarios/zookeeper/world/zookeeper_world.h"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <memory>
 #include <string>
@@ -12,6 +13,8 @@
 #include "models/zookeeper/server/zookeeper_server.h"
 #include "models/zookeeper/storage/storage.h"
 #include "scenarios/zookeeper/excuses.h"
+#include "scenarios/zookeeper/views/quorum_picture.h"
+#include "scenarios/zookeeper/views/znode_picture.h"
 #include "scenarios/zookeeper/workloads/zookeeper_workloads.h"
 #include "sim/base/phrase.h"
 #include "sim/disk/disk.h"
@@ -88,6 +91,12 @@ void ZookeeperWorld::add_roles() {
     if (followers.empty()) return nodes_called(std::nullopt);
     return nodes_called(*followers.begin());
   });
+}
+
+void ZookeeperWorld::add_picture_sources(PictureSources& sources) const {
+  sources.push_back(ensemble_picture(std::bind_front(&Ensemble::is_quorum, &plan_.ensemble)));
+  sources.push_back(znode_picture());
+  sources.push_back(zookeeper_client_picture());
 }
 
 bool ZookeeperWorld::is_ready() const {

@@ -30,6 +30,7 @@ class ZookeeperWorld : public World {
   bool has_load() const override { return !plan_.workloads.empty(); }
   std::map<std::string, std::int64_t> counts() const override;
   std::vector<report::Timing> timings(const std::vector<report::Flow>& flows) const override;
+  void add_picture_sources(PictureSources& sources) const override;
 
  private:
   void add_roles();

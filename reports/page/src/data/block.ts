@@ -113,7 +113,8 @@ export interface Header {
     kept_whole: [number, number][];
   };
   machines: { name: string; group: string; spans: [string, number][] }[];
-  blocked?: { since: number; directions: [number, number][] }[] | null;
+  /** One frame on each line. A page of an earlier release lacks it. */
+  film?: string;
   texts: string[];
   kinds: {
     name: string;

@@ -1,32 +1,28 @@
-// The playground's picture of this run, at the chosen instant.
+// The playground's picture of this run: the last frame before the chosen instant.
 
 import { useMemo } from "preact/hooks";
-import type { Run } from "../data/run";
+import { parsed } from "../data/run";
 import type { Page } from "../page";
-import type { Fact } from "../scene/fact";
-import { SceneFolder } from "../scene/scene";
+import { Film, type Frame } from "../scene/film";
 import { SceneView } from "../scene/scene_view";
-import { scene_words } from "../scene/words";
+import { filled_with, scene_words } from "../scene/words";
 
-/** Pictures read neither level nor sentence. Fields are unpacked only when they are read. */
-function fact_of(run: Run, row: number): Fact {
-  return {
-    at_ns: run.facts.at[row] * 1000,
-    node: run.machine_name(run.facts.machine[row]),
-    kind: run.kind_name(row),
-    level: "debug",
-    sentence: "",
-    fields: new Proxy({}, { get: (_, name: string) => run.field(row, name) }),
-  };
+function film_of(lines: string): Film {
+  const film = new Film();
+  for (const line of lines.split("\n")) if (line) film.add(parsed(line) as Frame);
+  return film;
 }
 
 export function ScenePanel({ page }: { page: Page }) {
-  const { run } = page;
-  const folder = useMemo(() => new SceneFolder((row) => fact_of(run, row)), [page]);
-  const scene = folder.after(page.facts_until.value);
-  const { blocked, machines } = run.header;
-  const directions = blocked?.findLast(({ since }) => since <= page.instant.value)?.directions ?? [];
-  scene.network.blocked = directions.map(([from, to]) => [run.machine_name(from), run.machine_name(to)]);
-  for (const { name, group } of machines) scene.network.groups.set(name, group);
-  return <SceneView scene={scene} now_ns={page.instant.value * 1000} words={scene_words(page.language.value)} knows_network={!!blocked} />;
+  const film = useMemo(() => film_of(page.run.header.film ?? ""), [page]);
+  // The report's times are rounded down to microseconds.
+  const now_ns = page.instant.value * 1000 + 999;
+  const picture = film.at(now_ns);
+  const language = page.language.value;
+  return (
+    <>
+      {picture.nodes.size > 0 && <p class="soft">{filled_with(scene_words(language).as_of, (picture.at_ns / 1e9).toFixed(3))}</p>}
+      <SceneView {...{ picture, now_ns, language }} />
+    </>
+  );
 }

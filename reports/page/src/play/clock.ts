@@ -1,8 +1,9 @@
-// A run's events so far, and the instant of them that the page shows.
+// A run's events and pictures so far, and the instant of them that the page shows.
 
 import { batch, signal } from "@preact/signals";
-import { type Fact, second } from "../scene/fact";
-import { type Scene, SceneFolder } from "../scene/scene";
+import { Film, type Frame, count_until } from "../scene/film";
+import { type Picture, second } from "../scene/picture";
+import type { Fact } from "./fact";
 
 /** Routine events, which would bury the others. */
 const routine = new Set([
@@ -13,23 +14,9 @@ const routine = new Set([
   "database.transaction-committed",
   "group.loaded",
   "operator.acted",
-  "workload.command-ran",
   "workload.request-answered",
   "zookeeper.learner-synchronized",
 ]);
-
-export const is_notable = (fact: Fact): boolean => fact.level !== "trace" && fact.level !== "debug" && !routine.has(fact.kind);
-
-/** How many of the events, which are in order of time, happen up to that instant. */
-export function count_until(facts: Fact[], at_ns: number): number {
-  let [low, high] = [0, facts.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (facts[middle].at_ns <= at_ns) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
 
 export class Clock {
   readonly began = signal(0);
@@ -41,19 +28,18 @@ export class Clock {
   readonly speed = signal(1);
   /** Changes when the events are replaced. */
   readonly version = signal(0);
-  facts: Fact[] = [];
+  film = new Film();
   notable: Fact[] = [];
+  faults: Fact[] = [];
   commands: Fact[] = [];
   /** Lets the run go on by that much; false if it is over. Absent for a recording. */
   extend?: (ns: number) => Promise<boolean>;
   /** Playing pauses at these instants. */
   stops: number[] = [];
-  private folder = new SceneFolder((index) => this.facts[index]);
   private plays = 0;
 
-  reset(facts: Fact[], began: number, head: number, cursor: number): void {
-    [this.facts, this.notable, this.commands] = [[], [], []];
-    this.folder = new SceneFolder((index) => this.facts[index]);
+  reset(facts: (Fact | Frame)[], began: number, head: number, cursor: number): void {
+    [this.film, this.notable, this.faults, this.commands] = [new Film(), [], [], []];
     batch(() => {
       this.add(facts, head);
       this.began.value = began;
@@ -62,11 +48,12 @@ export class Clock {
     });
   }
 
-  add(facts: Fact[], head: number): void {
+  add(facts: (Fact | Frame)[], head: number): void {
     for (const fact of facts) {
-      this.facts.push(fact);
-      if (is_notable(fact)) this.notable.push(fact);
-      if (fact.kind === "workload.command-ran") this.commands.push(fact);
+      if ("changes" in fact) this.film.add(fact);
+      else if (fact.kind === "workload.command-ran") this.commands.push(fact);
+      else if (!routine.has(fact.kind)) this.notable.push(fact);
+      if ("kind" in fact && fact.kind === "fault.struck") this.faults.push(fact);
     }
     batch(() => {
       this.head.value = head;
@@ -78,9 +65,9 @@ export class Clock {
     return this.cursor.value >= this.head.value;
   }
 
-  scene(): Scene {
+  picture(): Picture {
     void this.version.value;
-    return this.folder.after(count_until(this.facts, this.cursor.value));
+    return this.film.at(this.cursor.value);
   }
 
   seek(at_ns: number): void {
@@ -114,12 +101,12 @@ export class Clock {
     return stop === undefined;
   }
 
-  /** Pauses at the next notable event, or after 30 s without one. */
+  /** Pauses at the next turning point, or after 30 s without one. */
   async step(): Promise<void> {
     this.pause();
     const own = this.plays;
     const from = this.cursor.value;
-    const next = () => this.notable[count_until(this.notable, from)];
+    const next = () => this.film.turns[count_until(this.film.turns, from)];
     while (!next() && own === this.plays && this.head.value < from + 30 * second) {
       this.seek(this.head.value);
       if (!(await this.extend?.(second / 4))) break;

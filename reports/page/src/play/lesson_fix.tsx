@@ -2,13 +2,13 @@
 
 import { useRef, useState } from "preact/hooks";
 import { Marked } from "../panels/marked";
-import { number, text as field } from "../scene/fact";
+import { Film } from "../scene/film";
+import { in_language } from "../scene/parts";
 import { filled_with } from "../scene/words";
-import { setting_name } from "./settings_panel";
 import type { Lesson, LessonRun, LessonSettings, Simulator } from "./simulator";
 import type { LessonProgress } from "./storage";
 import { Harms, details_of } from "./verdict_panel";
-import { type Words, said, words } from "./words";
+import { type Words, duration_text, language, said, words } from "./words";
 
 interface Outcome {
   /** With the lesson's seed if all passed, otherwise the first that failed. */
@@ -16,21 +16,18 @@ interface Outcome {
   seed: number;
 }
 
-const duration = (ns: number): string => (ns < 1e9 ? `${(ns / 1e6).toFixed(1)} ms` : `${(ns / 1e9).toFixed(1)} s`);
-
-function counts_of({ facts }: LessonRun): { nodes: number; records_written: number } {
-  const batches = facts.filter((fact) => fact.kind === "broker.batch-appended" && fact.fields.as_leader);
-  return {
-    nodes: new Set(facts.filter((fact) => fact.kind === "node.started").map((fact) => field(fact, "node"))).size,
-    records_written: batches.reduce((sum, fact) => sum + number(fact, "last_offset") - number(fact, "base_offset") + 1, 0),
-  };
+function counts_of({ facts, now_ns }: LessonRun): { nodes: number; records_written: number } {
+  const film = new Film();
+  for (const each of facts) if ("changes" in each) film.add(each);
+  const { nodes, partitions } = film.at(now_ns);
+  return { nodes: nodes.size, records_written: [...partitions.values()].reduce((sum, { high_watermark }) => sum + high_watermark, 0) };
 }
 
 function Cost({ before, after }: { before: LessonRun; after: LessonRun }) {
   const text = words();
   const [was, is] = [counts_of(before), counts_of(after)];
   const rows = [
-    ...after.prices.map((price) => ({ name: price.measure, was: price.before_ns, is: price.after_ns, print: duration })),
+    ...after.prices.map((price) => ({ name: price.measure, was: price.before_ns, is: price.after_ns, print: duration_text })),
     ...(["nodes", "records_written"] as const).map((name) => ({ name, was: was[name], is: is[name], print: (count: number) => count.toLocaleString("en") })),
   ].filter((row) => row.was + row.is > 0);
   return (
@@ -51,7 +48,6 @@ function Cost({ before, after }: { before: LessonRun; after: LessonRun }) {
         ))}
       </table>
       <p class="soft">{text.cost_about}</p>
-      <Harms verdict={after.verdict} is_whole />
     </>
   );
 }
@@ -81,17 +77,21 @@ export function LessonFix({ simulator, lesson, settings, unchanged, progress, no
   const [outcome, set_outcome] = useState<Outcome | null>(null);
   const [shows_solution, show_solution] = useState(false);
 
+  const seeds = simulator.is_recorded ? 1 : lesson.seeds;
+  const needs_editor = settings.fields.some((each) => each.is_table);
+  const owner_of = ({ owner }: LessonSettings["fields"][number]) => in_language(language.value, owner);
   const changes = () => {
     const data = new FormData(form.current!);
     const value = (name: string) => String(data.get(name)).replaceAll("\r\n", "\n");
-    if (settings.needs_editor) return { toml: value("toml"), set: [] };
-    return { set: settings.fields.filter((each) => value(each.path).trim() !== each.value.trim()).map(({ path }) => `${path}=${value(path)}`) };
+    if (needs_editor) return { toml: value("toml"), set: [] };
+    const changed = settings.fields.filter((each) => value(each.path).trim() !== each.value.trim());
+    return { set: changed.map(({ path, is_list }) => `${path}=${is_list ? JSON.stringify(value(path).split("\n").filter((line) => line.trim())) : value(path)}`) };
   };
   const check_seeds = async (attempt: { toml?: string; set: string[] }): Promise<Outcome | null> => {
     const run = (seed_offset: number, facts: boolean) => simulator.call("lesson_run", { name: lesson.name, ...attempt, seed_offset, facts });
     let first: LessonRun | undefined;
-    for (let offset = 0; offset < lesson.seeds && form.current; offset++) {
-      set_status(filled_with(text.seed_of, offset + 1, lesson.seeds));
+    for (let offset = 0; offset < seeds && form.current; offset++) {
+      set_status(filled_with(text.seed_of, offset + 1, seeds));
       const done = await run(offset, offset === 0);
       if (done.changes.length === 0) return null;
       if (done.verdict.name !== "passed") return { run: offset === 0 ? done : await run(offset, true), seed: settings.seed + offset };
@@ -123,19 +123,21 @@ export function LessonFix({ simulator, lesson, settings, unchanged, progress, no
         <Marked text={said(lesson.task)} />
       </p>
       <form ref={form} onSubmit={(event) => (event.preventDefault(), void check(changes(), true))}>
-        {settings.needs_editor ? (
+        {simulator.is_recorded ? (
+          <p class="soft">{text.only_solution}</p>
+        ) : needs_editor ? (
           <label>
-            {filled_with(text.only_these, settings.fields.map(({ path }) => path).join(", "))}
+            {filled_with(text.only_these, settings.fields.map((each) => (each.name ? `${each.name} (${owner_of(each)})` : owner_of(each))).join(", "))}
             <textarea name="toml" rows={16} spellcheck={false} defaultValue={settings.toml} />
           </label>
         ) : (
-          settings.fields.map(({ path, value }) => (
-            <label key={path}>
-              <code>{setting_name(path)}</code> <small class="soft">{path.slice(0, -setting_name(path).length - 1)}</small>
-              {value.length > 40 || value.includes("\n") ? (
-                <textarea name={path} rows={Math.min(12, value.split("\n").length + 2)} spellcheck={false} defaultValue={value} />
+          settings.fields.map((each) => (
+            <label key={each.path}>
+              <code>{each.name}</code> <small class="soft">{owner_of(each)}{each.is_list && ` · ${text.one_per_line}`}</small>
+              {each.value.length > 40 || each.value.includes("\n") ? (
+                <textarea name={each.path} rows={Math.min(12, each.value.split("\n").length + 2)} spellcheck={false} defaultValue={each.value} />
               ) : (
-                <input name={path} spellcheck={false} autocapitalize="off" defaultValue={value} />
+                <input name={each.path} spellcheck={false} autocapitalize="off" defaultValue={each.value} />
               )}
             </label>
           ))
@@ -145,8 +147,8 @@ export function LessonFix({ simulator, lesson, settings, unchanged, progress, no
           <Marked text={said(lesson.hint)} />
         </details>
         <div class="line">
-          <button type="submit" id="check" class="primary" disabled={is_checking}>4 · {text.check}</button>
-          {Boolean(progress.attempts) && (
+          {!simulator.is_recorded && <button type="submit" id="check" class="primary" disabled={is_checking}>4 · {text.check}</button>}
+          {(Boolean(progress.attempts) || simulator.is_recorded) && (
             <button type="button" id="solution" disabled={is_checking} onClick={() => (show_solution(true), void check({ set: lesson.solution }, false))}>
               {text.solution}
             </button>
@@ -162,7 +164,7 @@ export function LessonFix({ simulator, lesson, settings, unchanged, progress, no
             <Failure run={outcome.run} />
           </>
         )}
-        {outcome && has_passed && <p class="good">{filled_with(text.passes, lesson.seeds)}</p>}
+        {outcome && has_passed && <p class="good">{simulator.is_recorded ? text.passed : filled_with(text.passes, seeds)}</p>}
         {outcome && <p class="soft">{text.own_run}</p>}
       </div>
       {outcome && has_passed && <Cost before={unchanged} after={outcome.run} />}

@@ -2,11 +2,10 @@
 
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { Marked } from "../panels/marked";
-import { second } from "../scene/fact";
-import type { Subject } from "../scene/scene";
+import { type Subject, second } from "../scene/picture";
 import { SceneView } from "../scene/scene_view";
-import { filled_with, scene_words } from "../scene/words";
-import { Clock, count_until } from "./clock";
+import { filled_with } from "../scene/words";
+import { Clock } from "./clock";
 import { EventList } from "./event_list";
 import { Failure, LessonFix } from "./lesson_fix";
 import type { Lesson, LessonRun, LessonSettings, Simulator } from "./simulator";
@@ -14,22 +13,25 @@ import { type LessonProgress, progress_of, store_progress } from "./storage";
 import { TimeBar } from "./time_bar";
 import { language, said, words } from "./words";
 
-/** The picture that the lesson's stations are about. */
-function subject_of({ facts, sightings }: LessonRun): Subject {
-  if (facts.some((fact) => fact.kind === "connect.record-read")) return "pipeline";
-  const kinds = sightings.map(({ at_ns }) => facts[count_until(facts, at_ns) - 1]?.kind ?? "").join(" ");
-  const has_topics = facts.some((fact) => fact.kind === "broker.batch-appended");
-  if (!has_topics || /kraft\.role|controller\.resigned/.test(kinds)) return "quorum";
-  const is_read = facts.some((fact) => fact.kind === "client.record-delivered");
-  return is_read && !/broker\.(leader|isr|trunc)/.test(kinds) ? "groups" : "replication";
-}
-
-function Picture({ clock, subject }: { clock: Clock; subject: Subject }) {
+/** The tab is that of the last station that the clock has passed. */
+function Picture({ clock, lesson, run }: { clock: Clock; lesson: Lesson; run: LessonRun }) {
+  const station = run.sightings.findLast(({ at_ns }) => at_ns <= clock.cursor.value)?.station;
+  const subject: Subject | undefined = (station === undefined ? lesson.picture : lesson.stations[station].picture) || undefined;
   return (
     <section class="panel stage">
       <TimeBar clock={clock} />
-      <SceneView scene={clock.scene()} now_ns={clock.cursor.value} words={scene_words(language.value)} knows_network preferred={subject} />
+      <SceneView picture={clock.picture()} now_ns={clock.cursor.value} language={language.value} preferred={subject} />
     </section>
+  );
+}
+
+function Narration({ lesson, sightings }: { lesson: Lesson; sightings: LessonRun["sightings"] }) {
+  return (
+    <ol id="stations" aria-live="polite">
+      {sightings.map(({ station }, index) => (
+        <li key={station} value={index + 1}><Marked text={said(lesson.stations[station])} /></li>
+      ))}
+    </ol>
   );
 }
 
@@ -40,15 +42,13 @@ function Tour({ clock, lesson, run, finish }: { clock: Clock; lesson: Lesson; ru
   const go_on = () => {
     clock.seek(Math.max(clock.cursor.value, next.at_ns - 1.5 * second * clock.speed.value));
     void clock.play();
+    // On a phone, the narration and the picture then share the screen.
+    if (matchMedia("(max-width: 1000px)").matches) document.getElementById("watch")!.scrollIntoView();
   };
   return (
     <>
       {passed.length === 0 && <p class="soft">{text.watch_about}</p>}
-      <ol id="stations" aria-live="polite">
-        {passed.map(({ station }) => (
-          <li key={station}><Marked text={said(lesson.stations[station])} /></li>
-        ))}
-      </ol>
+      <Narration lesson={lesson} sightings={passed} />
       {next && (
         <button type="button" id="next-station" class={finish ? "primary" : ""} onClick={go_on}>
           {text.next_station} ({filled_with(text.station_of, passed.length + 1, run.sightings.length)})
@@ -95,16 +95,17 @@ export function LessonPage({ simulator, lesson, next }: { simulator: Simulator; 
   const [loaded, set_loaded] = useState<{ run: LessonRun; settings: LessonSettings } | null>(null);
   const [shown, set_shown] = useState<LessonRun | null>(null);
   const [failure, set_failure] = useState("");
-  const subject = useMemo(() => loaded && subject_of(loaded.run), [loaded]);
   const note = (change: LessonProgress) => {
     const changed = { ...progress, ...change };
     store_progress(lesson.name, changed);
     set_progress(changed);
   };
+  // The lesson's own run begins before its first station. A student's run opens at its outcome.
   const show = (run: LessonRun) => {
+    const is_own = run.changes.length > 0;
     clock.pause();
-    clock.stops = run.sightings.map(({ at_ns }) => at_ns);
-    clock.reset(run.facts, run.began_ns, run.now_ns, (clock.stops[0] ?? 0) - 3 * second);
+    clock.stops = is_own ? [] : run.sightings.map(({ at_ns }) => at_ns);
+    clock.reset(run.facts, run.began_ns, run.now_ns, is_own ? run.now_ns : (clock.stops[0] ?? 0) - 3 * second);
     set_shown(run);
   };
   useEffect(() => {
@@ -131,7 +132,13 @@ export function LessonPage({ simulator, lesson, next }: { simulator: Simulator; 
           {has_answered && loaded && (
             <section class="panel" id="watch">
               <h2>2 · {text.watch}</h2>
-              {shown === loaded.run && <Tour clock={clock} lesson={lesson} run={loaded.run} finish={progress.has_watched ? undefined : () => note({ has_watched: true })} />}
+              {shown === loaded.run && <Tour clock={clock} lesson={lesson} run={loaded.run} finish={progress.has_watched ? undefined : () => (note({ has_watched: true }), clock.seek(clock.head.value))} />}
+              {shown !== loaded.run && (
+                <>
+                  <Narration lesson={lesson} sightings={loaded.run.sightings} />
+                  <button type="button" id="watch-again" onClick={() => show(loaded.run)}>{text.watch_again}</button>
+                </>
+              )}
               {progress.has_watched && <Failure run={loaded.run} />}
             </section>
           )}
@@ -139,9 +146,9 @@ export function LessonPage({ simulator, lesson, next }: { simulator: Simulator; 
             <LessonFix simulator={simulator} lesson={lesson} settings={loaded.settings} unchanged={loaded.run} progress={progress} note={note} show={show} />
           )}
         </div>
-        {has_answered && subject && (
+        {has_answered && shown && (
           <div class="follows">
-            <Picture clock={clock} subject={subject} />
+            <Picture clock={clock} lesson={lesson} run={shown === loaded?.run ? shown : { ...shown, sightings: [] }} />
             <EventList clock={clock} />
           </div>
         )}

@@ -4,10 +4,12 @@ import { signal } from "@preact/signals";
 import { type ComponentChildren, render } from "preact";
 import { Marked } from "../panels/marked";
 import { filled_with } from "../scene/words";
+import { keep_run, restore_run } from "./kept_run";
 import { Lessons } from "./lesson_list";
 import { PlayedSession } from "./played_session";
 import { PlaygroundPage, start_preset } from "./playground_page";
 import { presets } from "./presets";
+import { from_recordings } from "./recorded_lessons";
 import { ServedPage } from "./served_page";
 import { ServedSession } from "./served_session";
 import type { Session } from "./session";
@@ -49,13 +51,17 @@ function Shell({ session, has_lessons, children }: { session?: Session; has_less
   );
 }
 
-function Played({ session, simulator }: { session: PlayedSession; simulator: Simulator }) {
+function lesson_number(): number | undefined {
   const number = /^#lesson=(\d+)$/.exec(address.value)?.[1];
+  return number === undefined ? undefined : Number(number);
+}
+
+function Played({ session, simulator }: { session: PlayedSession; simulator: Simulator }) {
   return (
     <Shell session={session} has_lessons>
       {shows_lessons() ? (
-        <Lessons simulator={simulator} number={number === undefined ? undefined : Number(number)} />
-      ) : session.clock.head.value > 0 || session.verdicts.value.length > 0 ? (
+        <Lessons simulator={simulator} number={lesson_number()} />
+      ) : session.clock.head.value > 0 || session.outcome.value ? (
         <PlaygroundPage session={session} simulator={simulator} />
       ) : (
         <p class="notice">{session.refusal.value || words().loading}</p>
@@ -64,21 +70,23 @@ function Played({ session, simulator }: { session: PlayedSession; simulator: Sim
   );
 }
 
-function OldBrowser() {
+function OldBrowser({ simulator }: { simulator: Simulator }) {
   return (
     <Shell>
-      <p class="notice" id="old-browser" role="alert"><Marked text={words().old_browser} /></p>
+      {lesson_number() === undefined && <p class="notice" id="old-browser" role="alert"><Marked text={words().old_browser} /></p>}
+      <Lessons simulator={simulator} number={lesson_number()} />
     </Shell>
   );
 }
 
-/** A link's run opens paused at its end. Returns false for a link that is refused. */
+/** A link's run opens paused at its sender's instant. Returns false for a link that is refused. */
 async function open_link(session: PlayedSession, simulator: Simulator): Promise<boolean> {
   session.clock.pause();
   try {
-    const { toml, set, seed, steps, version, logquake } = await simulator.call("open", { link: location.hash });
+    const opened = await simulator.call("open", { link: location.hash });
+    const { version, logquake } = opened;
     notice.value = version === logquake ? "" : filled_with(words().other_version, version, logquake);
-    if (await session.start({ toml, set, seed, steps })) return true;
+    if (await session.start(opened, opened)) return true;
     notice.value = session.refusal.value;
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
@@ -87,15 +95,23 @@ async function open_link(session: PlayedSession, simulator: Simulator): Promise<
   return false;
 }
 
+/** The link or the scenario from which the present run comes. */
+let run_origin = "";
+
 async function follow_address(session: PlayedSession, simulator: Simulator): Promise<void> {
-  address.value = location.hash;
   notice.value = "";
   if (shows_lessons()) return session.clock.pause();
-  if (location.hash.startsWith("#run=") && (await open_link(session, simulator))) return;
-  if (session.setup.value.toml) return;
-  const { toml, set, seed, steps } = await simulator.call("hello", {});
-  if (!toml) return start_preset(session, presets[0]);
-  if (await session.start({ toml, set, seed, steps })) void session.clock.play();
+  const has_run = session.setup.value.toml !== "";
+  if (location.hash.startsWith("#run=")) {
+    const is_open = (!has_run && (await restore_run(session, location.hash))) || (await open_link(session, simulator));
+    if (is_open) return void (run_origin = location.hash);
+  }
+  if (has_run) return;
+  const first = await simulator.call("hello", {});
+  run_origin = JSON.stringify([first.logquake, first.toml, first.set, first.seed]);
+  if (await restore_run(session, run_origin)) return;
+  if (!first.toml) return start_preset(session, presets[0]);
+  if (await session.start(first)) void session.clock.play();
 }
 
 async function open(root: HTMLElement): Promise<void> {
@@ -105,9 +121,11 @@ async function open(root: HTMLElement): Promise<void> {
     const session = new ServedSession();
     return render(<Shell session={session}><ServedPage session={session} /></Shell>, root);
   }
-  if (transport === "worker" && !can_run_worker()) return render(<OldBrowser />, root);
+  addEventListener("hashchange", () => (address.value = location.hash));
+  if (transport === "worker" && !can_run_worker()) return render(<OldBrowser simulator={from_recordings()} />, root);
   const simulator = transport === "worker" ? in_worker() : over_http();
   const session = new PlayedSession(simulator);
+  keep_run(session, () => run_origin);
   const follow = () => follow_address(session, simulator).catch((error: Error) => (session.failure.value = error.message));
   addEventListener("hashchange", () => void follow());
   render(<Played session={session} simulator={simulator} />, root);

@@ -7,22 +7,27 @@ import type { PlayedSession } from "./played_session";
 import { type Preset, presets } from "./presets";
 import { SettingsPanel } from "./settings_panel";
 import { ShareDialog } from "./share_dialog";
-import type { Simulator } from "./simulator";
+import type { Setup, Simulator } from "./simulator";
 import { Stage } from "./stage";
+import { new_terminal, terminal } from "./terminal";
 import { VerdictPanel } from "./verdict_panel";
 import { said, words } from "./words";
 
-export async function start_preset(session: PlayedSession, preset: Preset): Promise<void> {
-  if (await session.start({ toml: preset.toml, set: [], seed: "1", steps: [] })) void session.clock.play();
+/** The console keeps only its history and its files. */
+async function start_anew(session: PlayedSession, setup: Setup): Promise<void> {
+  if (!(await session.start(setup))) return;
+  terminal.value = { ...new_terminal, history: terminal.value.history, files: terminal.value.files };
+  void session.clock.play();
 }
+
+export const start_preset = (session: PlayedSession, { toml }: Preset): Promise<void> => start_anew(session, { toml, set: [], seed: "1", steps: [] });
 
 export function PlaygroundPage({ session, simulator }: { session: PlayedSession; simulator: Simulator }) {
   const text = words();
   const toml = useComputed(() => session.setup.value.toml).value;
-  const preset = presets.find((each) => each.toml === toml);
-  const start_again = async () => {
-    if (await session.start({ ...session.setup.value, steps: [] })) void session.clock.play();
-  };
+  // An edited preset keeps its name, and so its buttons.
+  const preset = presets.find(({ name }) => /^name\s*=\s*"(.*)"/m.exec(toml)?.[1] === name);
+  const start_again = () => start_anew(session, { ...session.setup.value, steps: [] });
   return (
     <>
       <div class="toolbar">
@@ -40,7 +45,7 @@ export function PlaygroundPage({ session, simulator }: { session: PlayedSession;
         <button type="button" id="finish" onClick={() => void session.finish()}>{text.finish}</button>
         <ShareDialog session={session} simulator={simulator} />
       </div>
-      <div class="columns" key={toml} data-preset={preset?.name}>
+      <div class="columns" key={preset?.name} data-preset={preset?.name}>
         <div>
           <Stage session={session} subject={preset?.subject} />
           {preset?.name !== "zookeeper" && <ConsolePanel session={session} examples={preset?.commands ?? []} />}

@@ -2,12 +2,13 @@
 
 import { playground as entries } from "korean";
 import type { Bilingual } from "../data/block";
-import type { Subject } from "../scene/scene";
+import type { Subject } from "../scene/picture";
 import cdc from "./presets/cdc.toml";
 import empty from "./presets/empty.toml";
 import groups from "./presets/groups.toml";
 import kraft from "./presets/kraft.toml";
 import replication from "./presets/replication.toml";
+import zones from "./presets/zones.toml";
 import zookeeper from "./presets/zookeeper.toml";
 
 export interface Preset {
@@ -69,6 +70,15 @@ export const presets: Preset[] = [
     commands: [`kafka-metadata-quorum.sh ${at} describe --status`],
   },
   {
+    name: "zones",
+    toml: zones,
+    subject: "replication",
+    title: bilingual("Two zones or three"),
+    suggestion: bilingual("Select zone-1 and power it off. Do writes come back? Then try three zones."),
+    settings: { "cluster.zones": ["2", "3"], "topic.0.properties/min.insync.replicas": ["2", "3"] },
+    commands: [`kafka-topics.sh ${at} --describe --topic orders`],
+  },
+  {
     name: "groups",
     toml: groups,
     subject: "groups",
@@ -99,9 +109,10 @@ export const presets: Preset[] = [
     toml: empty,
     subject: "pipeline",
     title: bilingual("An empty platform, for tutorials"),
-    suggestion: bilingual("Paste a tutorial's commands into the console, or run those under it. The database is mydb, as root with the password test1357."),
+    suggestion: bilingual("Paste a tutorial's commands into the console, or run those under it. The database's user is root, with the password test1357."),
     settings: {},
     commands: [
+      "create database mydb; use mydb;",
       "create table users(id int auto_increment primary key, name varchar(20));",
       post("my-source", {
         "connector.class": "io.confluent.connect.jdbc.JdbcSourceConnector",

@@ -2,7 +2,8 @@
 
 import { batch, signal } from "@preact/signals";
 import { parsed } from "../data/run";
-import type { Fact } from "../scene/fact";
+import type { Frame } from "../scene/film";
+import type { Fact } from "./fact";
 import { Session } from "./session";
 import type { Verdict } from "./simulator";
 
@@ -30,7 +31,7 @@ interface State {
   verdict?: Verdict & { flows: Flow[] };
 }
 
-const most_facts = 200_000;
+const most_events = 20_000;
 
 function flow_table(flows: Flow[]): StatusTable {
   const counts = ["total", "lost", "duplicated", "stale", "pending"] as const;
@@ -50,8 +51,8 @@ export class ServedSession extends Session {
     super();
     // The facts come in the same stream as the states, because the server exits after the last state.
     const events = new EventSource("events?facts");
-    let facts: Fact[] = [];
-    events.addEventListener("facts", ({ data }: MessageEvent<string>) => (facts = parsed(data) as Fact[]));
+    let facts: (Fact | Frame)[] = [];
+    events.addEventListener("facts", ({ data }: MessageEvent<string>) => (facts = parsed(data) as (Fact | Frame)[]));
     events.onmessage = ({ data }: MessageEvent<string>) => {
       const state = JSON.parse(data) as State;
       if (state.verdict?.final) events.close();
@@ -85,21 +86,20 @@ export class ServedSession extends Session {
   private take({ scenario, now_ns, tables, verdict }: State): void {
     if (!verdict) return;
     this.running.value = !verdict.final;
-    this.verdicts.value = [{ at_ns: now_ns ?? this.clock.head.value, verdict }];
+    this.outcome.value = { at_ns: now_ns ?? this.clock.head.value, verdict };
     if (scenario !== undefined) this.name.value = scenario;
     if (tables) this.tables.value = [flow_table(verdict.flows), ...tables];
   }
 
-  private add_facts(facts: Fact[], now_ns: number): void {
+  private add_facts(facts: (Fact | Frame)[], now_ns: number): void {
     const { clock } = this;
     const head = Math.max(now_ns, facts.at(-1)?.at_ns ?? 0);
     const cursor = clock.is_at_head ? head : clock.cursor.value;
-    if (clock.facts.length > most_facts) {
-      // The events that built the scene are few; most are of single records.
-      const kept = clock.facts.filter((fact, index) => index > most_facts / 2 || !/batch-appended|acknowledged|advanced|row-|record-|committed|zookeeper\.(app|del)/.test(fact.kind));
-      clock.reset(kept, 0, head, cursor);
-    }
-    clock.add(facts, head);
+    // The server sends a whole frame from time to time, and the page forgets what came before it.
+    const whole = facts.findLastIndex((each) => "is_whole" in each && each.is_whole);
+    if (whole >= 0) clock.reset(facts, facts[whole].at_ns, head, cursor);
+    else clock.add(facts, head);
+    if (clock.notable.length > 2 * most_events) clock.notable.splice(0, most_events);
     clock.seek(cursor);
   }
 }

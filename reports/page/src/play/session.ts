@@ -1,14 +1,17 @@
 // What the page's panels need of a run that a student can act on: a played one, or a served platform.
 
 import { signal } from "@preact/signals";
+import { wire_between } from "../scene/picture";
 import { Clock } from "./clock";
 import { Refusal, type Verdict } from "./simulator";
 
 export abstract class Session {
   readonly clock = new Clock();
-  /** In order of time. */
-  readonly verdicts = signal<{ at_ns: number; verdict: Verdict }[]>([]);
+  /** The final verdict, or the latest one of a served platform. The film has the others. */
+  readonly outcome = signal<{ at_ns: number; verdict: Verdict } | undefined>(undefined);
   readonly running = signal(false);
+  /** How many actions wait for the simulator. */
+  readonly waiting = signal(0);
   /** Why the last action had no effect. */
   readonly refusal = signal("");
   /** The simulator is gone. */
@@ -17,12 +20,8 @@ export abstract class Session {
   /** Steps of docs/steps.md that take no time. Returns whether all had an effect. */
   abstract act(...steps: string[]): Promise<boolean>;
 
-  /** There is no step that repairs one link, so all are repaired and the others cut again. */
   toggle_link(one: string, other: string): Promise<boolean> {
-    const { network } = this.clock.scene();
-    if (!network.is_cut(one, other)) return this.act(`cut ${one} ${other}`);
-    const others = network.cut_links().filter((ends) => !(ends.includes(one) && ends.includes(other)));
-    return this.act("heal-network", ...others.map((ends) => `cut ${ends.join(" ")}`));
+    return this.act(`${wire_between(this.clock.picture(), one, other)?.is_cut ? "heal-link" : "cut"} ${one} ${other}`);
   }
 
   protected report(error: unknown): false {

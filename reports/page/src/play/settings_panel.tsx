@@ -1,11 +1,32 @@
 // The settings of a played run. A change repeats the same steps.
 
-import type { PlayedSession } from "./played_session";
+import { filled_with } from "../scene/words";
+import type { Comparison, PlayedSession } from "./played_session";
 import type { Preset } from "./presets";
-import { words } from "./words";
+import { type Words, duration_text, seconds_of, words } from "./words";
 
 /** "acks" of "workload.0.properties/acks". */
-export const setting_name = (path: string): string => path.slice(path.includes("/") ? path.indexOf("/") + 1 : path.lastIndexOf(".") + 1);
+const setting_name = (path: string): string => path.slice(path.includes("/") ? path.indexOf("/") + 1 : path.lastIndexOf(".") + 1);
+
+const compared = ["lost", "duplicated", "stale", "seconds_without_writes", "write_latency_ns"];
+
+function BeforeAndAfter({ comparison: { length_ns, before, after } }: { comparison: Comparison }) {
+  const text = words();
+  const printed = (name: string, value = 0) => (name.endsWith("_ns") ? (value ? duration_text(value) : "–") : value.toLocaleString("en"));
+  return (
+    <table id="comparison">
+      <caption>{filled_with(text.same_faults, seconds_of(length_ns))}</caption>
+      <tr><td /><th>{text.before}</th><th>{text.after}</th></tr>
+      {compared.filter((name) => name !== "stale" || before.get(name) || after.get(name)).map((name) => (
+        <tr key={name} data-measure={name} class={after.get(name)! > 1.1 * before.get(name)! ? "warn" : ""}>
+          <th>{text[name as keyof Words]}</th>
+          <td>{printed(name, before.get(name))}</td>
+          <td>{printed(name, after.get(name))}</td>
+        </tr>
+      ))}
+    </table>
+  );
+}
 
 export function SettingsPanel({ session, preset }: { session: PlayedSession; preset?: Preset }) {
   const text = words();
@@ -24,7 +45,7 @@ export function SettingsPanel({ session, preset }: { session: PlayedSession; pre
         {text.settings} <small>{text.settings_about}</small>
       </h2>
       {Object.entries(preset?.settings ?? {}).map(([path, values]) => {
-        const present = set.findLast(is_of(path))?.slice(path.length + 1) ?? values[0];
+        const present = set.findLast(is_of(path))?.slice(path.length + 1) ?? (toml === preset!.toml ? values[0] : undefined);
         return (
           <div class="choice" key={path} role="group" aria-label={setting_name(path)}>
             <code>{setting_name(path)}</code>
@@ -38,6 +59,7 @@ export function SettingsPanel({ session, preset }: { session: PlayedSession; pre
           </div>
         );
       })}
+      {session.comparison.value && <BeforeAndAfter comparison={session.comparison.value} />}
       <details>
         <summary>{text.edit_scenario}</summary>
         <form onSubmit={edit} key={[toml, seed, ...set].join()}>

@@ -2,7 +2,9 @@
 
 import type { Bilingual } from "../data/block";
 import { parsed } from "../data/run";
-import type { Fact } from "../scene/fact";
+import type { Frame } from "../scene/film";
+import type { Subject, Text } from "../scene/picture";
+import type { Fact } from "./fact";
 
 export interface Setup {
   toml: string;
@@ -11,13 +13,21 @@ export interface Setup {
   steps: string[];
 }
 
-export interface Frame {
+/** What the page showed of a run. */
+export interface Shown {
+  shown_ns: number;
+  is_finished: boolean;
+}
+
+export interface Progress {
   began_ns: number;
   now_ns: number;
   running: boolean;
   steps: string[];
+  /** By each node that a fault has named. */
+  roles: Record<string, { group: string; rank: number }>;
   refusals: string[];
-  facts: Fact[];
+  facts: (Fact | Frame)[];
 }
 
 export interface HarmTexts {
@@ -32,7 +42,9 @@ export interface Verdict {
   final: boolean;
   headline: string;
   details: string[];
-  ko: { details: string[] };
+  ko: { headline: string; details: string[] };
+  /** No metric is worse than it was at the start. */
+  is_healthy: boolean;
   harms: (HarmTexts & { harm: string; ko: HarmTexts })[];
   /** The first violation is lost or wrong data, and no broken invariant. */
   fails_on_data?: boolean;
@@ -45,7 +57,8 @@ export interface Lesson {
   track: Bilingual;
   question: Bilingual;
   answers: (Bilingual & { right: boolean })[];
-  stations: Bilingual[];
+  stations: (Bilingual & { picture: Subject | "" })[];
+  picture: Subject | "";
   task: Bilingual;
   hint: Bilingual;
   why: Bilingual;
@@ -57,8 +70,7 @@ export interface Lesson {
 export interface LessonSettings {
   toml: string;
   seed: number;
-  fields: { path: string; value: string }[];
-  needs_editor: boolean;
+  fields: { path: string; name: string; owner: Text; value: string; is_list: boolean; is_table: boolean }[];
 }
 
 export interface LessonRun {
@@ -69,21 +81,22 @@ export interface LessonRun {
   sightings: { station: number; at_ns: number }[];
   notes: Bilingual[];
   prices: { measure: string; before_ns: number; after_ns: number }[];
-  facts: Fact[];
+  facts: (Fact | Frame)[];
 }
 
 /** `version` made the link, and `logquake` is this one. */
-type Opened = Setup & { version: string; logquake: string };
+type Opened = Setup & Shown & { version: string; logquake: string };
 
-interface Calls {
+export interface Calls {
   hello: [object, Opened];
   open: [{ link: string }, Opened];
-  start: [Setup & { until_ns?: number }, Frame];
-  work: [{ ns: number }, Frame];
-  step: [{ words: string }, Frame];
-  finish: [object, Frame];
+  start: [Setup & { until_ns?: number; length_ns?: number; roles?: Progress["roles"] }, Progress];
+  work: [{ ns: number }, Progress];
+  step: [{ words: string }, Progress];
+  look: [object, Progress];
+  finish: [object, Progress];
   verdict: [object, Verdict];
-  link: [object, { link: string }];
+  link: [Shown, { link: string }];
   export: [object, { toml: string }];
   lessons: [object, { lessons: Lesson[] }];
   lesson: [{ name: string }, LessonSettings];
@@ -96,7 +109,11 @@ export class Refusal extends Error {}
 export class Simulator {
   private last: Promise<unknown> = Promise.resolve();
 
-  constructor(private readonly exchange: (request: string) => Promise<string>) {}
+  constructor(
+    private readonly exchange: (request: string) => Promise<string>,
+    /** It has only the lessons, each as it is and with its solution. */
+    readonly is_recorded = false,
+  ) {}
 
   /** One at a time, in the order of the calls. */
   call<Name extends keyof Calls>(name: Name, request: Calls[Name][0]): Promise<Calls[Name][1]> {

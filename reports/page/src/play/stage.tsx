@@ -1,10 +1,9 @@
 // The picture with the faults that a student can inject, and the time bar.
 
+import { useComputed } from "@preact/signals";
 import { useState } from "preact/hooks";
-import { by_name } from "../scene/fact";
-import type { Subject } from "../scene/scene";
+import { type Subject, by_name } from "../scene/picture";
 import { SceneView } from "../scene/scene_view";
-import { scene_words } from "../scene/words";
 import type { Session } from "./session";
 import { TimeBar } from "./time_bar";
 import { language, words } from "./words";
@@ -35,29 +34,57 @@ function NodeMenu({ id, title, nodes, choose }: MenuProps) {
   );
 }
 
-function Faults({ session, node }: { session: Session; node: string }) {
-  const text = words();
-  const scene = session.clock.scene();
-  const state = scene.network.nodes.get(node);
-  const is_down = state === "down" || state === "off";
-  const button = (verb: string, label: string, is_possible = true) => (
-    <button type="button" data-step={verb} disabled={!is_possible} onClick={() => void session.act(`${verb} ${node}`)}>{label}</button>
-  );
-  const others = [...scene.network.nodes.keys()].filter((other) => other !== node).sort(by_name);
-  const voters = scene.quorum.voters;
+/** Any nodes may share a side, so a client can stay with a minority. */
+function SplitMenu({ session, node, others }: { session: Session; node: string; others: string[] }) {
+  const split = (event: SubmitEvent) => {
+    event.preventDefault();
+    const form = event.currentTarget as HTMLFormElement;
+    form.closest("details")!.open = false;
+    void session.act(["split", node, ...new FormData(form).getAll("side")].join(" "));
+  };
   return (
-    <div class="faults" role="group" aria-label={node}>
+    <details id="split" key={node}>
+      <summary>{words().split_with}</summary>
+      <form onSubmit={split}>
+        {others.map((other) => (
+          <label key={other}><input type="checkbox" name="side" value={other} /> {other}</label>
+        ))}
+        <button type="submit">{words().split}</button>
+      </form>
+    </details>
+  );
+}
+
+function Faults({ session, selected }: { session: Session; selected: string }) {
+  const text = words();
+  const { nodes } = session.clock.picture();
+  const state = nodes.get(selected)?.state;
+  const zone = [...nodes].filter(([, node]) => selected && node.zone === selected);
+  const is_down = state === "down" || state === "off";
+  const button = (verb: string, label: string, is_possible = true, steps = [`${verb} ${selected}`]) => (
+    <button type="button" data-step={verb} disabled={!is_possible} onClick={() => void session.act(...steps)}>{label}</button>
+  );
+  const others = [...nodes.keys()].filter((other) => other !== selected).sort(by_name);
+  const starts = zone.filter(([, node]) => node.state === "down" || node.state === "off").map(([name]) => `start ${name}`);
+  return (
+    <div class="faults" role="group" aria-label={selected}>
       {state ? (
         <>
-          <b>{node}</b>
+          <b>{selected}</b>
           {button("kill", text.kill, !is_down)}
           {button("power-off", text.power_off, state !== "off")}
           {state === "frozen" ? button("resume", text.resume) : button("pause", text.freeze, !is_down)}
           {button("start", is_down ? text.start : text.restart)}
           {button("isolate", text.isolate)}
-          <NodeMenu id="split" title={text.split_with} nodes={voters.includes(node) ? others.filter((other) => voters.includes(other)) : []}
-            choose={(other) => void session.act(`split ${node} ${other}`)} />
-          <NodeMenu id="cut" title={text.cut_to} nodes={others} choose={(other) => void session.toggle_link(node, other)} />
+          <SplitMenu session={session} node={selected} others={others} />
+          <NodeMenu id="cut" title={text.cut_to} nodes={others} choose={(other) => void session.toggle_link(selected, other)} />
+        </>
+      ) : zone.length > 0 ? (
+        <>
+          <b>{selected}</b>
+          {button("power-off", text.power_off, starts.length < zone.length, [`power-off "all ${selected}"`])}
+          {button("start", text.start, starts.length > 0, starts)}
+          {button("isolate", text.isolate, true, [`split "all ${selected}"`])}
         </>
       ) : (
         <p class="soft">{text.select_node}</p>
@@ -70,13 +97,13 @@ function Faults({ session, node }: { session: Session; node: string }) {
 export function Stage({ session, subject, is_served }: { session: Session; subject?: Subject; is_served?: boolean }) {
   const [selected, select] = useState("");
   const { clock } = session;
-  const scene = clock.scene();
+  const is_busy = useComputed(() => !clock.playing.value && session.waiting.value > 0).value;
   const hands = { selected, select, toggle_link: (one: string, other: string) => void session.toggle_link(one, other) };
   return (
-    <section class="panel stage">
+    <section class="panel stage" aria-busy={is_busy}>
       <TimeBar clock={clock} is_served={is_served} />
-      <SceneView scene={scene} now_ns={clock.cursor.value} words={scene_words(language.value)} knows_network hands={hands} preferred={subject}>
-        <Faults session={session} node={selected} />
+      <SceneView picture={clock.picture()} now_ns={clock.cursor.value} language={language.value} hands={hands} preferred={subject}>
+        <Faults session={session} selected={selected} />
       </SceneView>
       <p id="refusal" class="bad" role="alert">{session.refusal.value}</p>
       {!is_served && !clock.is_at_head && <p class="soft" id="past">{words().in_the_past}</p>}

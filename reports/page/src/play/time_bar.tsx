@@ -2,6 +2,7 @@
 
 import { filled_with } from "../scene/words";
 import type { Clock } from "./clock";
+import { MetricStrips } from "./metric_strips";
 import { seconds_of, words } from "./words";
 
 const speeds = [0.1, 0.25, 1, 4, 20];
@@ -11,7 +12,7 @@ export function TimeBar({ clock, is_served }: { clock: Clock; is_served?: boolea
   const text = words();
   const [began, head] = [clock.began.value, clock.head.value];
   const time = filled_with(text.seconds, seconds_of(clock.cursor.value));
-  const faults = clock.notable.filter((fact) => fact.kind === "fault.struck").slice(-100);
+  const faults = clock.faults.slice(-100);
   const drag = (milliseconds: number) => {
     clock.pause();
     // The slider's last step may be shorter than its others.
@@ -22,7 +23,7 @@ export function TimeBar({ clock, is_served }: { clock: Clock; is_served?: boolea
       {is_served ? (
         <button type="button" disabled={clock.is_at_head} onClick={() => clock.seek(head)}>{text.live}</button>
       ) : (
-        <>
+        <div class="controls">
           <button type="button" id="play" class="primary" onClick={() => (clock.playing.value ? clock.pause() : void clock.play())}>
             {clock.playing.value ? `❚❚ ${text.pause}` : `▶ ${text.play}`}
           </button>
@@ -32,7 +33,7 @@ export function TimeBar({ clock, is_served }: { clock: Clock; is_served?: boolea
               <option key={speed} value={speed}>{speed}×</option>
             ))}
           </select>
-        </>
+        </div>
       )}
       <div class="slider">
         <div class="fault-marks" aria-hidden="true">
@@ -44,6 +45,7 @@ export function TimeBar({ clock, is_served }: { clock: Clock; is_served?: boolea
           value={Math.ceil((clock.cursor.value - began) / 1e8) * 100} onInput={(event) => drag(Number(event.currentTarget.value))} />
       </div>
       <span id="now" class="now">{time}</span>
+      <MetricStrips clock={clock} />
     </div>
   );
 }

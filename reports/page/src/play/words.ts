@@ -27,3 +27,5 @@ export const said = (text: Bilingual): string => text[language.value] || text.en
 export const translated = <Texts>(english: Texts & { ko: Texts }): Texts => (language.value === "ko" ? english.ko : english);
 
 export const seconds_of = (ns: number): string => (ns / 1e9).toFixed(1);
+
+export const duration_text = (ns: number): string => (ns < 1e9 ? `${(ns / 1e6).toFixed(1)} ms` : `${(ns / 1e9).toFixed(1)} s`);

@@ -1,10 +1,9 @@
 // The nodes in a ring, with their links. Here a student injects faults.
 
 import { useMemo } from "preact/hooks";
-import { by_name, second } from "./fact";
-import type { Network } from "./network";
 import { NodeLabel, type View } from "./parts";
-import type { Subject } from "./scene";
+import { type Picture, type Subject, type Tier, by_name, grouped, second, wire_between } from "./picture";
+import { voters_of } from "./quorum_view";
 import { filled_with } from "./words";
 
 type Point = [number, number];
@@ -15,7 +14,7 @@ const travel = 0.5 * second;
 const between = ([x1, y1]: Point, [x2, y2]: Point, share: number): Point => [x1 + (x2 - x1) * share, y1 + (y2 - y1) * share];
 const placed = ([x, y]: Point) => ({ left: `${x}px`, top: `${y}px` });
 
-function layout_of(ring: string[], network: Network) {
+function layout_of(ring: string[], picture: Picture) {
   const points = new Map<string, Point>(
     ring.map((node, index) => {
       const angle = (2 * Math.PI * index) / ring.length;
@@ -33,7 +32,7 @@ function layout_of(ring: string[], network: Network) {
   const links = ring.flatMap((one, index) =>
     ring
       .slice(index + 1)
-      .filter((other) => network.are_linked(one, other))
+      .filter((other) => wire_between(picture, one, other)?.is_used)
       .map((other) => {
         const spots = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74].map((share) => between(points.get(one)!, points.get(other)!, share));
         const handle = spots.reduce((best, spot) => (room(spot) > room(best) ? spot : best));
@@ -44,77 +43,112 @@ function layout_of(ring: string[], network: Network) {
   return { points, links };
 }
 
-function ring_of(view: View, subject: Subject): string[] {
-  const { network } = view.scene;
-  const all = [...network.nodes.keys()].sort(by_name);
-  if (subject === "quorum") return view.scene.quorum.voters.sort(by_name);
-  const linked = all.filter((node) => all.some((other) => other !== node && network.are_linked(node, other)));
-  const tiers = subject === "pipeline" ? ["database", "connect", "broker"] : ["broker"];
-  return (linked.length <= most_in_ring ? linked : all.filter((node) => tiers.includes(network.role_of(node)))).slice(0, most_in_ring);
+const tiers_by_need: Partial<Record<Subject, Tier[]>> = {
+  pipeline: ["database", "worker", "broker", "client", "controller", "zookeeper"],
+  stores: ["database", "worker", "broker", "client", "controller", "zookeeper"],
+  services: ["client", "database", "broker", "worker", "controller", "zookeeper"],
+  znodes: ["zookeeper", "client", "broker"],
+  quorum: ["controller", "zookeeper", "broker", "client"],
+};
+
+/** Takes whole tiers as long as they fit, in the order in which the subject needs them. */
+function ring_of({ picture }: View, subject?: Subject): string[] {
+  const ring = subject === "quorum" ? [...picture.quorums.values()].flatMap(voters_of) : [];
+  for (const tier of tiers_by_need[subject ?? "replication"] ?? ["broker", "controller", "zookeeper", "client", "worker", "database"]) {
+    const nodes = [...picture.nodes].filter(([name, node]) => node.tier === tier && !ring.includes(name)).map(([name]) => name);
+    if (ring.length === 0 || ring.length + nodes.length <= most_in_ring) ring.push(...nodes);
+  }
+  const zone_of = (node: string) => picture.nodes.get(node)?.zone ?? "";
+  return ring.slice(0, most_in_ring).sort((one, other) => by_name(zone_of(one), zone_of(other)) || by_name(one, other));
 }
 
 /** Who has just copied an entry from whom. */
-function transfers_of(view: View, subject: Subject): { from: string; to: string; at_ns: number }[] {
-  const { quorum, replication } = view.scene;
+function transfers_of({ picture }: View, subject?: Subject): { from: string; to: string; at_ns: number }[] {
   if (subject === "quorum")
-    return [...quorum.members].map(([to, member]) => ({ from: member.choice, to, at_ns: member.entries.at(-1)?.at_ns ?? -Infinity }));
-  return [...replication.partitions.values()]
-    .slice(0, 6)
-    .flatMap(({ leader, replicas }) => [...replicas].map(([to, { cells }]) => ({ from: leader, to, at_ns: cells.at(-1)?.at_ns ?? -Infinity })));
+    return [...picture.quorums.values()].flatMap(({ members }) => Object.entries(members).map(([to, { choice, appended_at }]) => ({ from: choice, to, at_ns: appended_at })));
+  return [...picture.partitions.values()].slice(0, 6).flatMap(({ leader, replicas }) =>
+    Object.entries(replicas).filter(([, { leads_in }]) => leads_in < 0).map(([to, { appended_at }]) => ({ from: leader, to, at_ns: appended_at })),
+  );
 }
 
-export function NetworkView({ view, subject }: { view: View; subject: Subject }) {
-  const { words, hands, scene } = view;
+function Zones({ view: { picture, hands } }: { view: View }) {
+  const zones = grouped([...picture.nodes.keys()].sort(by_name), (node) => picture.nodes.get(node)!.zone);
+  return (
+    <>
+      {[...zones].filter(([zone]) => zone).sort(([one], [other]) => by_name(one, other)).map(([zone, nodes]) => {
+        const is_down = nodes.every((node) => picture.nodes.get(node)!.state !== "up");
+        const shared = { key: zone, class: `zone${is_down ? " down" : ""}`, "data-zone": zone };
+        const content = <><b>{is_down && "✕ "}{zone}</b> {nodes.join(", ")}</>;
+        return hands ? <button type="button" {...shared} aria-pressed={hands.selected === zone} onClick={() => hands.select(zone)}>{content}</button> : <p {...shared}>{content}</p>;
+      })}
+    </>
+  );
+}
+
+/** Lists the sides of a partition, or else the cut links that the ring does not show. */
+function Cuts({ view: { picture, words }, ring }: { view: View; ring: string[] }) {
+  const sides = grouped([...picture.nodes.keys()].sort(by_name), (node) => picture.nodes.get(node)!.side);
+  if (sides.size > 1)
+    return <>{[...sides].sort(([one], [other]) => one - other).map(([side, nodes]) => <p class="bad cuts" key={side} data-side={side}>{filled_with(words.side, side + 1, nodes.join(", "))}</p>)}</>;
+  const unseen = [...picture.wires.values()].filter(({ one, other, is_cut, is_used }) => is_cut && !(is_used && ring.includes(one) && ring.includes(other)));
+  if (unseen.length === 0) return null;
+  return (
+    <p class="bad cuts">
+      ✕ {words.is_cut}: {unseen.slice(0, 4).map(({ one, other }) => `${one} ↔ ${other}`).join(", ")}
+      {unseen.length > 4 && `, ${filled_with(words.earlier, unseen.length - 4)}`}
+    </p>
+  );
+}
+
+export function NetworkView({ view, subject }: { view: View; subject?: Subject }) {
+  const { words, hands, picture } = view;
   const ring = ring_of(view, subject);
-  const { points, links } = useMemo(() => layout_of(ring, scene.network), [ring.join()]);
-  const others = [...scene.network.nodes.keys()].filter((node) => !points.has(node)).sort(by_name);
-  const unseen_cuts = scene.network
-    .cut_links()
-    .filter(([one, other]) => scene.network.are_linked(one, other) && !(points.has(one) && points.has(other)) && scene.network.nodes.has(one) && scene.network.nodes.has(other));
-  const partitions = [...scene.replication.partitions.values()];
+  const used = [...picture.wires].filter(([, wire]) => wire.is_used).map(([key]) => key);
+  const { points, links } = useMemo(() => layout_of(ring, picture), [[...ring, ...used].join()]);
+  const others = [...picture.nodes.keys()].filter((node) => !points.has(node)).sort(by_name);
+  const is_cut = (one: string, other: string) => wire_between(picture, one, other)?.is_cut;
+  const partitions = [...picture.partitions.values()];
   const leads = (node: string) =>
-    subject === "quorum" ? scene.quorum.members.get(node)?.role === "leader" : subject === "replication" && partitions.length === 1 && partitions[0].leader === node;
+    subject === "quorum" || subject === "znodes"
+      ? [...picture.quorums.values()].some(({ members }) => members[node]?.role === "leader")
+      : subject === "replication" && partitions.length === 1 && partitions[0].leader === node;
   return (
     <div class="network">
       <div class="ring">
         <svg width={size} height={size} aria-hidden="true">
           {links.map(({ one, other }) => {
             const [[x1, y1], [x2, y2]] = [points.get(one)!, points.get(other)!];
-            return <line key={one + other} {...{ x1, y1, x2, y2 }} class={scene.network.is_cut(one, other) ? "cut" : ""} />;
+            return <line key={one + other} {...{ x1, y1, x2, y2 }} class={is_cut(one, other) ? "cut" : ""} />;
           })}
           {transfers_of(view, subject).map(({ from, to, at_ns }) => {
             const share = (view.now_ns - at_ns) / travel;
-            if (from === to || share >= 1 || !points.has(from) || !points.has(to) || scene.network.is_cut(from, to)) return null;
+            if (from === to || share >= 1 || !points.has(from) || !points.has(to) || is_cut(from, to)) return null;
             const [cx, cy] = between(points.get(from)!, points.get(to)!, share);
             return <circle {...{ cx, cy }} r="5" />;
           })}
         </svg>
         {links.map(({ one, other, handle }) => {
-          const is_cut = scene.network.is_cut(one, other);
-          const shared = { class: `link${is_cut ? " cut" : ""}`, "data-link": `${one} ${other}`, style: placed(handle) };
-          if (!hands) return is_cut && <span key={one + other} {...shared} role="img" aria-label={`${one}, ${other}: ${words.is_cut}`}>✕</span>;
-          const label = filled_with(is_cut ? words.repair_link : words.cut_link, one, other);
+          const cut = is_cut(one, other);
+          const shared = { class: `link${cut ? " cut" : ""}`, "data-link": [one, other].sort(by_name).join(" "), style: placed(handle) };
+          if (!hands) return cut && <span key={one + other} {...shared} role="img" aria-label={`${one}, ${other}: ${words.is_cut}`}>✕</span>;
+          const label = filled_with(cut ? words.repair_link : words.cut_link, one, other);
           return (
             <button type="button" key={one + other} {...shared} title={label} aria-label={label} onClick={() => hands.toggle_link(one, other)}>
-              {is_cut ? "✕" : "✂"}
+              {cut ? "✕" : "✂"}
             </button>
           );
         })}
         {ring.map((node) => (
-          <NodeLabel key={node} view={view} node={node} is_leader={leads(node)} role={leads(node) ? words.leader : undefined} style={placed(points.get(node)!)} />
+          <NodeLabel key={node} view={view} node={node} is_whole is_leader={leads(node)} role={leads(node) ? words.leader : undefined} style={placed(points.get(node)!)} />
         ))}
       </div>
       <div class="others">
         {others.map((node) => (
-          <NodeLabel key={node} view={view} node={node} />
+          <NodeLabel key={node} view={view} node={node} is_whole />
         ))}
       </div>
-      {unseen_cuts.length > 0 && (
-        <p class="bad cuts">
-          ✕ {words.is_cut}: {unseen_cuts.slice(0, 4).map((ends) => ends.join(" ↔ ")).join(", ")}
-          {unseen_cuts.length > 4 && `, ${filled_with(words.earlier, unseen_cuts.length - 4)}`}
-        </p>
-      )}
+      <Zones view={view} />
+      <Cuts view={view} ring={ring} />
     </div>
   );
 }
