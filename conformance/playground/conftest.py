@@ -5,7 +5,7 @@ import subprocess
 from collections.abc import Iterator
 
 import pytest
-from playground import Page, served_folder
+from playground import FirefoxPage, Page, served_folder
 
 
 @pytest.fixture(scope="session")
@@ -28,7 +28,8 @@ def address(native_address: str) -> Iterator[str]:
 
 @pytest.fixture(scope="session")
 def chromium() -> Iterator[Page]:
-    opened = Page(1366, 768)
+    firefox = os.environ.get("LOGQUAKE_FIREFOX")
+    opened = FirefoxPage(firefox, 1366, 768) if firefox else Page(1366, 768)
     yield opened
     opened.close()
 
@@ -40,4 +41,5 @@ def page(chromium: Page, address: str) -> Iterator[Page]:
     chromium.set_speed(4)
     yield chromium
     chromium.run("localStorage.clear()")
+    chromium.leave()
     assert not chromium.messages()  # such as a request that the page's policy has blocked

@@ -47,10 +47,12 @@ def test_acks_1_loses_a_record_and_acks_all_does_not(page: Page) -> None:
     assert not page.texts(".lost-records, .ring .down")
     page.click('[data-set="acks=all"]')
     page.wait_for('[data-set="acks=all"][aria-pressed="true"]')
+    page.wait_for('#comparison [data-measure="lost"]', r"[1-9]\d*0$")
+    page.wait_for('#comparison .warn[data-measure="seconds_without_writes"]')
     page.wait_for(f'.ring .down[data-node="{leader}"]')  # the same faults
     page.wait_for(".replication .facts", "leader epoch 1")
     page.click("#finish")
-    page.wait_for("#verdict.green", "Final verdict")
+    page.wait_for("#verdict.amber", r"Final verdictPassed, but writes were unavailable for \d+ s")
     assert not page.texts(".lost-records")
 
 
@@ -63,25 +65,28 @@ def test_the_majority_of_a_split_quorum_elects_a_leader(page: Page, preset: str,
     else:
         page.click(f'.network [data-node="{leader}"]')
         page.click("#split summary")
+        page.click('#split [value^="zookeeper"]')
+        page.click('#split [value="client-1"]')
         page.click("#split button")
+        page.wait_for('[data-side="1"]', f"client-1.*{leader}")
 
     page.wait_for(".majority .side-title", majority)
     page.wait_for(".minority .side-title", minority)
     page.wait_for(".majority .leads")
-    page.wait_for(f'.minority [data-voter="{leader}"]', "electing")
+    page.wait_for(f'.minority [data-voter="{leader}"]', "electing|pre-vote")
 
 
 def test_a_jdbc_source_misses_an_update_that_debezium_catches(page: Page) -> None:
     page.choose("jdbc-and-cdc")
-    page.wait_for('[data-name="copy.polled"] [data-key="1"]:not(.missing)', "placed")
+    page.wait_for('[data-name="copy.polled"] [data-key="1"]:not(.waiting)', "placed")
     page.click(".examples button")
 
     page.wait_for('[data-name="copy.captured"] [data-key="1"]', "paid$")
     page.wait_for('[data-name="copy.polled"] .wrong[data-key="1"]', "placed.*stale")
     page.wait_for("#verdict", "mode=incrementing")
     page.set_playing(False)
-    page.click('.source [data-key="1"]')
-    assert len(page.texts('.column:has([aria-pressed="true"])')) == 6
+    page.click('[data-name="shop.orders"] [data-key="1"]')
+    assert len(page.texts('.card:has([aria-pressed="true"])')) == 7
 
 
 def test_a_group_rebalances_and_reads_again(page: Page) -> None:
@@ -93,6 +98,58 @@ def test_a_group_rebalances_and_reads_again(page: Page) -> None:
     page.wait_for(".groups", "until its session expires")
     page.wait_for(".groups .side-title", "generation 2 · stable")
     assert not page.texts('.groups [data-node="consumer-2"]')
+    page.wait_for(".repeated-records")
+    page.set_speed(20)
+    page.play_for(60)
+    assert page.texts(".cell.repeated")
+    page.click(".unpin")
+    assert not page.texts(".cell.repeated")
+
+
+def test_an_outage_shows_while_it_lasts(page: Page) -> None:
+    page.click('[data-set="acks=all"]')
+    page.click('[data-set="min.insync.replicas=3"]')
+    page.wait_for('[data-set="min.insync.replicas=3"][aria-pressed="true"]')
+    page.inject("kill", "broker-1")
+    page.set_speed(20)
+    page.wait_for(".sends .card-error", "NOT_ENOUGH_REPLICAS")
+    page.wait_for("#verdict.amber", "Outage: writes have waited or failed")
+    page.wait_for(".sends .wrong", "failed")
+    page.wait_for('[data-metric="failed_sends"]')
+    page.wait_for(".event-list .times")
+
+
+def test_a_zone_fails_by_a_click_and_a_third_zone_helps(page: Page) -> None:
+    page.choose("zones")
+    page.click('[data-zone="zone-1"]')
+    page.click('.faults [data-step="power-off"]')
+    page.set_speed(20)
+    page.wait_for("#verdict.amber", r"Outage: writes have waited or failed for [6-9]\d s")
+    page.click('[data-set="zones=3"]')
+    page.wait_for('#comparison [data-measure="seconds_without_writes"]')
+    before, after = map(int, page.texts('#comparison [data-measure="seconds_without_writes"] td'))
+    assert after < 35 < before
+
+
+def test_next_event_goes_from_a_kill_to_the_election(page: Page) -> None:
+    page.play_for(2)
+    page.inject("kill", page.attribute(".ring .leads", "data-node"))
+    for _ in range(3):
+        page.click("#next-event")
+        page.wait_until_idle()
+    page.wait_for(".replication .facts", "leader epoch 1", 1)
+
+
+def test_a_smaller_ensemble_does_not_lose_the_split(page: Page) -> None:
+    page.choose("zookeeper")
+    page.click(".ring .leads")
+    for selector in ("#split summary", '#split [value^="zookeeper"]', "#split button"):
+        page.click(selector)
+    page.wait_for(".minority .leads")
+    page.click('[data-set="servers=3"]')
+    page.wait_for(".majority:has(.leads) .side-title", "2 of 3")
+    page.click('[data-set="servers=5"]')
+    page.wait_for(".minority:has(.leads) .side-title", "2 of 5")
 
 
 def test_an_action_in_the_past_replaces_the_future(page: Page) -> None:
@@ -102,8 +159,7 @@ def test_an_action_in_the_past_replaces_the_future(page: Page) -> None:
     rewind_to_start(page)
     page.inject("pause", "broker-1")
     page.wait_for('.ring .frozen[data-node="broker-1"]')
-    page.click("#next-event")
-    page.wait_for("#now", r"^([2-9]|\d\d)")
+    page.play_for(3)
     assert len(page.texts(".fault-marks span")) == 1
     assert not page.texts(".ring .down")
 
@@ -112,7 +168,7 @@ def test_the_console_follows_a_jdbc_tutorial(page: Page) -> None:
     page.choose("empty")
     enter(page, "select * from users;")
     page.wait_for("#output .bad", "ERROR 1146")
-    for number, answer in enumerate(["Query OK, 0 rows", '"name":"my-source"', '"name":"my-sink"', "1 row affected"], 1):
+    for number, answer in enumerate(["Query OK, 1 row", "(?s)^Query OK, 0 rows", '"name":"my-source"', '"name":"my-sink"', "1 row affected"], 1):
         page.click(f".examples button:nth-child({number})")
         page.wait_for("#output span:not(.soft)", answer)
     page.wait_for('[data-name="mydb.my_topic_users"] .item', "Ann$")
@@ -125,13 +181,65 @@ def test_the_console_follows_a_jdbc_tutorial(page: Page) -> None:
     assert not page.texts("img")
 
 
+def test_the_console_is_a_terminal_that_survives_a_reload(page: Page) -> None:
+    def exchange(line: str, answer: str) -> None:
+        earlier = len(page.texts("#output span:not(.soft)"))
+        enter(page, line)
+        page.wait_for(f"#output span:nth-of-type(n+{earlier + 1}):not(.soft)", answer)
+
+    page.choose("empty")
+    for line, answer in [("drop database test;", "OK"), ("mysql -u root -p", ""), ("create database shop;", "OK"), ("use shop;", "OK"),
+                         ("use nothing;", "1049"), ("create table t(id int\nprimary key);", "OK"), ("start transaction;", "OK"),
+                         ("insert into t values (1);", "OK"), ("rollback;", "OK"), ("select * from t;", "Empty set")]:
+        exchange(line, answer)
+    page.wait_for("#prompt", r"\[shop\]")
+    exchange("exit", "")
+    sink = {"connector.class": "io.confluent.connect.jdbc.JdbcSinkConnector", "connection.url": "jdbc:mysql://localhost:3306/shop",
+            "connection.user": "root", "connection.password": "test1357", "topics": "notes"}
+    exchange(f"cat > sink.json <<EOF\n{json.dumps({'name': 'filed', 'config': sink})}\nEOF", "")
+    exchange('curl -X POST localhost:8083/connectors ^\n-H "Content-Type: application/json" -d @sink.json', '"name":"filed"')
+    exchange(json.dumps({"name": "pasted", "config": sink}, indent=1), '"name":"pasted"')
+    exchange("echo plain | $KAFKA_HOME/bin/kafka-console-producer.sh --bootstrap-server localhost:9092 --topic notes", "plain")
+    page.wait_for('[data-name="notes"] .item', "plain")
+    page.wait_for('.wrong[data-connector="pasted"]', "FAILED")
+    exchange("bin/kafka-server-stop.sh", "broker-1")
+    page.set_playing(False)
+    page.wait_until_idle()
+    shown = page.texts("#output, #now, .scene-main")
+
+    page.driver.refresh()
+
+    page.wait_for('.down[data-node="broker-1"]')
+    page.wait_for("#output", "kafka-server-stop")
+    assert page.texts("#output, #now, .scene-main") == shown
+    page.type("#command", Keys.UP)
+    assert page.run("return document.getElementById('command').value") == "bin/kafka-server-stop.sh"
+
+
+def test_a_link_opens_at_the_instant_and_with_the_verdict_of_its_sender(page: Page) -> None:
+    lose_a_record(page)
+    page.click("#finish")
+    fingerprint = page.wait_for("#fingerprint")
+    rewind_to_start(page)
+    shown = page.texts("#now, #verdict")
+    page.click("#share")
+    page.wait_for("dialog[open]")
+
+    page.visit(page.run("return document.getElementById('link').value"))
+
+    page.wait_for("#past")
+    assert page.texts("#now, #verdict") == shown and "No violation" in shown[1]
+    page.run("document.getElementById('time').focus()")
+    page.press(Keys.END)
+    page.wait_for("#fingerprint", fingerprint)
+
+
 def test_a_link_and_an_export_replay_natively(page: Page, tmp_path: pathlib.Path) -> None:
     lose_a_record(page)
     page.click("#share")
     page.wait_for("dialog[open]")
     link = page.run("return document.getElementById('link').value")
-    page.command("Browser.setDownloadBehavior", behavior="allow", downloadPath=str(tmp_path))
-    page.click("#export")
+    page.download("#export", tmp_path / "scenario.toml")
 
     page.visit(link)
     page.wait_for(".lost-records")
@@ -209,13 +317,13 @@ def test_every_picture_fits_and_is_accessible(page: Page, width: int, is_korean_
     if is_korean_and_dark:
         page.click("#language")
         page.click("#theme")
-    for preset, drawn in (("zookeeper", ".voter .cell"), ("groups", ".assigned .cell"), ("jdbc-and-cdc", ".target .item"),
+    for preset, drawn in (("zookeeper", ".voter .cell"), ("groups", ".assigned .cell"), ("jdbc-and-cdc", ".table .item"),
                           ("replication", ".log-row .cell")):
         page.choose(preset)
         page.wait_for(drawn)
         page.set_playing(False)
         page.run("document.getAnimations().forEach(each => each.finish())")
-        assert page.run("return document.documentElement.scrollWidth") <= width
+        assert page.run("return document.documentElement.scrollWidth") <= max(width, page.narrowest)
         assert not browser.axe.exists() or not page.broken_rules()
 
 
