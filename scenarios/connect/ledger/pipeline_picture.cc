@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "harness/document/patterns.h"
 #include "reports/stored_names.h"
 #include "scenarios/common/database_users.h"
 
@@ -29,11 +30,10 @@ Phrase flag_of(const RowDifference& row) {
 Phrase root_cause(const Phrase& error) {
   constexpr std::string_view caused_by = "Caused by: ";
   constexpr std::size_t most_columns = 200;
-  std::string_view text = error.text();
-  if (const auto at = text.rfind(caused_by); at != text.npos)
-    text.remove_prefix(at + caused_by.size());
-  if (const auto end = text.find("Exception: "); end != text.npos)
-    text.remove_prefix(text.substr(0, end).find_last_of(". ") + 1);
+  const auto cause = error.text().rfind(caused_by);
+  auto text = error.text().substr(cause == std::string::npos ? 0 : cause + caused_by.size());
+  const auto package = config::captured(text, R"(\b((?:[a-z]+\.)+)\w+Exception: )");
+  text.erase(text.find(package), package.size());
   return text == error.text() && text.size() <= most_columns
              ? error
              : Phrase(picture::excerpt(text, most_columns));
