@@ -49,7 +49,7 @@ std::map<std::string, std::string> exemptions() {
        "cluster.release, connect.debezium_release, connect.plugins, connect.runtime, "
        "consume.runtime, database.image, database.runtime, produce.runtime"},
       {"built-in scenarios start no commands; conformance/programs tests programs",
-       "action=delay-request, action=dump-threads, "
+       "action=delay-request, action=dump-threads, action=fail-statement, "
        "action=stop-program, http.after, http.body, http.count, http.every, http.headers, "
        "http.method, http.path, http.retries, http.timeout, http.to, program.command, "
        "program.copies, program.directory, program.env, program.events, program.exits, "
@@ -61,6 +61,7 @@ std::map<std::string, std::string> exemptions() {
       {"only programs call stubs or read these; conformance/programs tests them",
        "action=fail-http, stub.body, stub.delay, stub.headers, stub.idempotency_key, stub.name, "
        "database.trust, effects.consumers, effects.every, effects.input, effects.malformed_topic, "
+       "effects.third_after, "
        "effects.accept, effects.directory, stub.memory, effects.strict, effects.varied, "
        "effects.race, effects.retries, "
        "effects.rounds, program.entrypoint, program.image, stub.protocol, "

@@ -151,6 +151,7 @@ std::map<std::string, std::vector<Parameter>> action_parameters() {
        {subject("stub"), option("status", Type::number), delay, option("drop"), count, length,
         option("path")}},
       {"change-release", {subject("node"), subject("release")}},
+      {"fail-statement", {subject("node"), option("error")}},
       {"delay-request", {subject("node"), named("to"), named("for", Type::duration)}}};
   const std::map<std::string, std::vector<std::string>> with_only_a_subject{
       {"application", {"upgrade-streams"}},

@@ -190,6 +190,10 @@ class AdminSteps : public FaultSteps {
   StepResult delay_request(const std::string& node, const std::string& destination, Duration duration) {
     return step(StepWords("delay-request").add("", node).add("to", destination).add("for", duration).line());
   }
+  /// That copy's next write to a simulated database fails with a deadlock, on PostgreSQL from REPEATABLE READ on with a serialization failure, or with a lock timeout.
+  StepResult fail_statement(const std::string& node, const std::optional<std::string>& error = {}) {
+    return step(StepWords("fail-statement").add("", node).add("error", error).line());
+  }
   /// The controller drops it at once, without waiting for its session to expire.
   StepResult unregister_broker(const std::string& broker) {
     return step(StepWords("unregister-broker").add("", broker).line());

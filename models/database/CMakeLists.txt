@@ -1,5 +1,6 @@
 add_library(logquake_database
   facts.cc
+  statement_faults.cc
   values/character_sets.cc
   values/column_type.cc
   values/common_type.cc

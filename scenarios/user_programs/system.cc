@@ -8,6 +8,7 @@
 
 #include "harness/scenario/attack.h"
 #include "models/connect/registry/schema_registry.h"
+#include "models/database/statement_faults.h"
 #include "scenarios/common/nodes.h"
 #include "scenarios/user_programs/checkers/program_checkers.h"
 #include "scenarios/user_programs/facts.h"
@@ -23,8 +24,8 @@ namespace logquake::scenario {
 
 namespace {
 
-constexpr auto program_actions =
-    std::to_array<std::string_view>({"stop-program", "dump-threads", "delay-request"});
+constexpr auto program_actions = std::to_array<std::string_view>(
+    {"stop-program", "dump-threads", "delay-request", database::fail_statement_action});
 
 bool names_schema_registry(const Value& value) {
   return value.text() == connect::registry_node ||
@@ -120,6 +121,12 @@ class ProgramsPart : public Part {
         if (!delay) return format(R"(expected "COPY [to=NODE] for=2s", found "{}")", argument);
         name = delay->machine;
       }
+      if (action == database::fail_statement_action) {
+        const auto fault = database::read_statement_fault(argument);
+        if (!fault || without_number(fault->client) == fault->client)
+          return format(R"(expected "COPY [error=lock-timeout]", found "{}")", argument);
+        name = fault->client;
+      }
       if (contains(names, name)) return {};
       return format("no [[program]] or copy is called \"{}\"{}", name, suggestion(name, names));
     };
@@ -196,7 +203,13 @@ System programs_system() {
            {"delay-request",
             "argument: \"billing-1 to=database-1 for=2s\"; that copy's next request waits, even "
             "past "
-            "healing, while its other connections work"}},
+            "healing, while its other connections work"},
+           {std::string(database::fail_statement_action),
+            "argument: \"billing-1\" or \"billing-1 error=lock-timeout\"; that copy's next write "
+            "to a "
+            "simulated database fails with a deadlock, on PostgreSQL from REPEATABLE READ on with "
+            "a "
+            "serialization failure, or with a lock timeout"}},
       .shrinkable = {{"program.*.copies"}},
       .facts = sim::shapes_of<ProgramFacts>,
       .import_configuration = [](Value& document, Problems& problems) {

@@ -59,6 +59,10 @@ class Session {
   std::vector<std::string> database_names() const;
 
   const std::string& database() const { return context_.view.database; }
+  /// See SessionTransaction::injected_error.
+  void inject_errors(std::function<std::optional<SqlError>()> source) {
+    context_.transaction.injected_error = std::move(source);
+  }
   bool in_transaction() const { return context_.transaction.is_open(); }
   bool autocommits() const { return context_.transaction.autocommits(); }
   bool has_changes() const { return context_.transaction.has_changes(); }

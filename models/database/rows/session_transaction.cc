@@ -43,6 +43,9 @@ Transaction& SessionTransaction::current() {
 SqlResult<ResultSet> SessionTransaction::run(const std::function<SqlResult<ResultSet>()>& work) {
   const Transaction::Mark mark = current().mark();
   SqlResult<ResultSet> result = work();
+  if (result && injected_error && open_->changes.size() > mark.changes) {
+    if (auto error = injected_error()) result = *std::move(error);
+  }
   if (!result && result.error().code == SqlErrorCode::deadlock) {
     rollback("deadlock");  // the session is out of it (C-DB-31)
     return result;

@@ -50,6 +50,8 @@ class SessionTransaction {
 
   /// Called after each statement that succeeded, with where its changes begin.
   std::function<void(std::size_t first_change)> after_statement;
+  /// It is asked after each statement that has changed a row. Its error becomes the statement's.
+  std::function<std::optional<SqlError>()> injected_error;
   Relay relay{};
   // The variables innodb_lock_wait_timeout and lock_wait_timeout.
   Duration row_lock_timeout;

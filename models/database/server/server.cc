@@ -11,7 +11,9 @@
 #include "models/database/replication/semi_sync.h"
 #include "models/database/replication_facts.h"
 #include "models/database/server/binlog_sender.h"
+#include "models/database/statement_faults.h"
 #include "models/database/values/character_sets.h"
+#include "models/database/values/lock_errors.h"
 #include "models/database/wire/messages.h"
 #include "models/database/wire/native_password.h"
 #include "sim/base/closing_order.h"
@@ -292,7 +294,15 @@ class Server {
     for (const NumberedCollation& known : common_collations()) {
       if (known.id == hello->collation) settings.collation = known.name;
     }
-    std::optional<Session> session(std::in_place, engine_, settings);
+    std::optional<Session> session;
+    const auto open_session = [&] {
+      session.emplace(engine_, settings).inject_errors([this, host = connection.peer().host] {
+        return statement_faults_->take(host).transform([](Conflict conflict) {
+          return conflict == Conflict::usual ? deadlock_error() : lock_wait_timeout_error();
+        });
+      });
+    };
+    open_session();
     while (true) {
       client.is_idle = true;
       const auto request = connection.receive(session->idle_timeout().value_or(sim::forever));
@@ -300,7 +310,7 @@ class Server {
       if (request && request->as<ResetSession>() != nullptr) {
         settings.database = session->database();
         session->close("the session is reset");
-        session.emplace(engine_, settings);
+        open_session();
       }
       std::string why = request ? answer(connection, *session, *request, id)
                                 : std::string(name_of(request.error().code));
@@ -448,6 +458,8 @@ class Server {
   sim::Node& node_;
   const ServerSettings settings_;
   const Mistakes mistakes_;
+  const std::shared_ptr<StatementFaults> statement_faults_ =
+      StatementFaults::of(node_.simulation());
   std::map<TransactionId, sim::Signal*> waiters_;
   Engine engine_;
   std::shared_ptr<const Engine> lent_engine_{&engine_, [](const Engine*) {}};  // owns nothing

@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "models/database/storage/engine.h"
+#include "models/database/values/lock_errors.h"
 #include "sim/base/check.h"
 
 namespace logquake::database {
@@ -65,9 +66,7 @@ std::vector<LockHolder> Engine::holders_before(const Transaction& transaction) c
 
 SqlStatus Engine::wait(Transaction& transaction, const LockName& name, bool is_insert_intention,
                        LockTable::Answer answer) {
-  const SqlError deadlock = SqlError::of(
-      SqlErrorCode::deadlock, "Deadlock found when trying to get lock; try restarting transaction");
-  if (answer == LockTable::Answer::deadlock) return deadlock;
+  if (answer == LockTable::Answer::deadlock) return deadlock_error();
   const bool is_definition = name.index == LockName::definition;
   const Table* table = find(name.table);
   if (table != nullptr || name == all_writes() || name == all_commits()) {
@@ -84,7 +83,7 @@ SqlStatus Engine::wait(Transaction& transaction, const LockName& name, bool is_i
   const bool woken =
       timeout > Duration::zero() && carrier_.wait && carrier_.wait(transaction.id, timeout);
   const LockTable::State now = locks_.state_of(transaction.id);
-  if (now == LockTable::State::victim) return deadlock;
+  if (now == LockTable::State::victim) return deadlock_error();
   if (now == LockTable::State::running) return {};
   const bool is_interrupted = std::exchange(transaction.is_interrupted, false);
   LOGQUAKE_CHECK(!woken || is_interrupted, "only the granted, victims and killed are woken");
@@ -92,8 +91,7 @@ SqlStatus Engine::wait(Transaction& transaction, const LockName& name, bool is_i
   wake_all();
   if (is_interrupted)
     return SqlError::of(SqlErrorCode::query_interrupted, "Query execution was interrupted");
-  return SqlError::of(SqlErrorCode::lock_wait_timeout,
-                      "Lock wait timeout exceeded; try restarting transaction");
+  return lock_wait_timeout_error();
 }
 
 void Engine::unlock(Transaction& transaction, const LockName& name, std::optional<LockMode> mode) {

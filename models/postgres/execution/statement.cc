@@ -1,5 +1,6 @@
 #include "models/postgres/execution/statement.h"
 
+#include "models/database/statement_faults.h"
 #include "models/postgres/execution/binder.h"
 #include "models/postgres/execution/commands.h"
 #include "models/postgres/execution/routines.h"
@@ -10,6 +11,17 @@ namespace logquake::postgres::execution {
 namespace {
 
 using TokenKind = SqlToken::Kind;
+
+void raise_injected_error(Backend& backend) {
+  const auto& faults = backend.engine().statement_faults;
+  const auto conflict = faults ? faults->take(backend.login().host) : std::nullopt;
+  if (!conflict) return;
+  if (conflict == database::Conflict::lock_timeout)
+    raise_error("55P03", "canceling statement due to lock timeout");
+  if (backend.isolation() >= Isolation::repeatable_read)
+    raise_error("40001", "could not serialize access due to concurrent update");
+  raise_error("40P01", "deadlock detected");
+}
 
 // Literals of one class have the same type.
 char literal_class(const SqlToken& token) {
@@ -196,6 +208,7 @@ void Statement::execute(const Row& parameters, RowEvents& events, bool sees_late
     result.tag = "SELECT ";
   } else {
     run_change(*plan_->change, run, result);
+    if (result.row_count > 0) raise_injected_error(context_.backend);
     result.tag = plan_->change->is_copy ? "COPY" : plan_->writes;
     result.tag += plan_->writes == "INSERT" ? " 0 " : " ";
   }

@@ -1,5 +1,6 @@
 #include "models/postgres/storage/engine.h"
 
+#include "models/database/statement_faults.h"
 #include "models/postgres/defects.h"
 #include "models/postgres/storage/backend_state.h"
 #include "sim/schedule/sync.h"
@@ -13,6 +14,7 @@ struct Engine::Waiter {
 
 Engine::Engine(sim::Node* node, int major_version)
     : node_(node), major_version_(major_version), storage_(std::make_unique<Storage>()) {
+  if (node != nullptr) statement_faults = database::StatementFaults::of(node->simulation());
   storage_->mistakes = {.commit_before_flush = has(commit_before_flush),
                         .visible_before_standby = has(visible_before_standby),
                         .standby_write_counts_as_flush = has(standby_write_counts_as_flush),

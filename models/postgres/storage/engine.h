@@ -8,6 +8,10 @@
 #include "models/postgres/storage/settings.h"
 #include "sim/node.h"
 
+namespace logquake::database {
+class StatementFaults;
+}  // namespace logquake::database
+
 namespace logquake::postgres {
 
 class ServerFunctions;
@@ -50,6 +54,8 @@ class Engine {
 
   /// Null in an engine that is not part of an Instance.
   ServerFunctions* functions = nullptr;
+  /// Null without a node.
+  std::shared_ptr<database::StatementFaults> statement_faults;
 
  private:
   struct Waiter;

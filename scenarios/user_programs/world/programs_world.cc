@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "models/database/statement_faults.h"
 #include "scenarios/common/client_nodes.h"
 #include "scenarios/user_programs/workloads/command_runner.h"
 #include "scenarios/user_programs/world/supervisor.h"
@@ -27,6 +28,7 @@ class ProgramsWorld : public World {
                                                   start_patience)) {
     share_program_context(platform.simulation, context_);
     auto& injector = platform.simulation.injector();
+    database::StatementFaults::install(platform.simulation);
     injector.add_action("stop-program",
                         [this](std::string_view name) { return signal(name, &Supervisor::stop); });
     injector.add_action("dump-threads",
