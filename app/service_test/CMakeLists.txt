@@ -7,7 +7,6 @@ logquake_library(samples
     samples/curl.cc
     samples/example_file.cc
     samples/http_clients.cc
-    samples/java_classes.cc
     samples/kcat_dump.cc
     samples/openapi.cc
     samples/plausible_values.cc
@@ -17,7 +16,6 @@ logquake_library(samples
     samples/samples.cc
     samples/schema_example.cc
     samples/shell_pipeline.cc
-    samples/spring_controllers.cc
   PUBLIC logquake::config logquake::connect logquake::engine)
 
 logquake_library(service_test

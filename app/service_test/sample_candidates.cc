@@ -31,7 +31,7 @@ class Gathering {
     auto own = workload_samples(bench_.scenario(), routes);
     if (!given.empty()) own = given;
     found_.are_given = !own.empty();
-    auto [samples, skipped, from_code] = samples_in_project(bench_.folder());
+    auto [samples, skipped] = samples_in_project(bench_.folder());
     for (const auto& [name, program] : start_.programs) {
       for (const auto& [port, document] : program.openapi) {
         for (auto& sample : samples_in_openapi(document, "the OpenAPI document of " + name)) {
@@ -40,11 +40,6 @@ class Gathering {
           samples.push_back(std::move(sample));
         }
       }
-    }
-    // An example, or the service's own description, knows better than its code's text.
-    for (auto& sample : from_code) {
-      if (std::ranges::count(samples, sample.title(), &Sample::title) == 0)
-        samples.push_back(std::move(sample));
     }
     if (found_.are_given) {
       std::erase_if(samples, std::not_fn(is_login));

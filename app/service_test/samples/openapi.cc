@@ -39,6 +39,7 @@ struct ApiCall {
   std::string media_type{};
   Json body{};
   std::vector<std::string> file_fields{};
+  bool lacks_example = false;
 };
 
 std::string parameter_text(const Json& value) {
@@ -93,7 +94,12 @@ class ApiOperation {
     auto& request = call_.request;
     const auto place = text_member(parameter, "in");
     const auto name = text_member(parameter, "name");
-    const auto value = example_for(document_, parameter, place == "body" ? "" : name);
+    const auto value = example_for(document_, parameter);
+    if (value.is_null() && lower_case(name) != "authorization") {
+      call_.lacks_example |=
+          place == "body" || place == "path" || member(parameter, "required") == Json(true);
+      return;
+    }
     const auto text = parameter_text(value);
     if (place == "body") {
       call_.media_type = "application/json";
@@ -106,8 +112,7 @@ class ApiOperation {
               : form_type;
       call_.body.set(name, value);
     } else if (place == "path") {
-      request.path =
-          replaced(request.path, "{" + name + "}", text == "sample" ? "1" : url_encoded(text));
+      request.path = replaced(request.path, "{" + name + "}", url_encoded(text));
     } else if (place == "header" && lower_case(name) == "authorization") {
       request.headers["authorization"] = "Bearer {token}";
     } else if (member(parameter, "required") == Json(true)) {
@@ -131,7 +136,8 @@ class ApiOperation {
       for (const auto& [type, media] : members(content)) {
         if (!has_match(type, preferred)) continue;
         call_.media_type = contains(type, '*') ? "application/json" : type;
-        call_.body = example_for(document_, media, "");
+        call_.body = example_for(document_, media);
+        call_.lacks_example |= call_.body.is_null();
         for (const auto& field :
              members(member(resolved(document_, member(media, "schema")), "properties"))) {
           if (has_match(plain(field.value), R"("format":"binary"|"contentMediaType")"))
@@ -181,26 +187,6 @@ Sample encoded_call(const ApiCall& call) {
   return finished(request, request.path);
 }
 
-/// The two schemas can differ in examples, limits and names.
-void copy_credentials(const Json& registration, Json& login) {
-  const auto registered = [&](std::string_view pattern) -> const Json* {
-    for (const auto& field : members(registration)) {
-      if (has_match(field.name, pattern)) return &field.value;
-    }
-    return nullptr;
-  };
-  if (login.object() == nullptr) return;
-  for (auto& [name, value] : *login.object()) {
-    const auto* same = registration.find(name);
-    if (same == nullptr && has_match(name, "(?i)pass")) same = registered("(?i)passw");
-    if (same == nullptr && has_match(name, "(?i)user_?name|login|identifier"))
-      same = registered("(?i)user_?name|login");
-    if (same == nullptr && has_match(name, "(?i)user_?name|login|identifier|mail"))
-      same = registered("(?i)mail");
-    if (same != nullptr) value = *same;
-  }
-}
-
 std::vector<Sample> api_requests(const Json& document, const std::string& origin) {
   constexpr std::size_t most_operations = 1000;  // chosen: far more than a test can try
   if (document.find("openapi") == nullptr && document.find("swagger") == nullptr) return {};
@@ -215,16 +201,10 @@ std::vector<Sample> api_requests(const Json& document, const std::string& origin
                                    .path = path.starts_with('/') ? path : "/" + path}));
     }
   }
-  const auto registration = std::ranges::find_if(calls, [](const ApiCall& call) {
-    return stage_of(encoded_call(call)) == Stage::registration &&
-           has_match(plain(call.body), "(?i)passw");
-  });
+  std::erase_if(calls, [](const ApiCall& call) { return call.lacks_example; });
   std::vector<Sample> requests;
   for (auto& call : calls) {
-    if (stage_of(encoded_call(call)) == Stage::login) {
-      call.request.headers.erase("authorization");
-      if (registration != calls.end()) copy_credentials(registration->body, call.body);
-    }
+    if (stage_of(encoded_call(call)) == Stage::login) call.request.headers.erase("authorization");
     requests.push_back(encoded_call(call));
   }
   sort_by_stage(requests);

@@ -26,8 +26,6 @@ bool read_kcat_dump(ExampleFile& file);
 /// With the requests of the document. `file` is where it is, if other files may hold parts of it.
 std::vector<Sample> api_samples(Json document, const std::string& origin, const ExampleFile* file);
 Json json_or_yaml(const std::string& text);
-/// For the controllers in the .java and .kt files below `root`.
-void read_spring_controllers(const std::string& root, FoundSamples& found);
 
 /// The schema with "_" for each character that Java refuses in the name of a type, as in "report-event".
 /// Other languages take those, and no name is part of an encoded value.

@@ -213,7 +213,6 @@ FoundSamples samples_in_project(const std::string& folder) {
   }
   found.samples = samples::without_duplicates(found.samples);
   samples::sort_by_stage(found.samples);
-  samples::read_spring_controllers(root.string(), found);
   return found;
 }
 

@@ -15,14 +15,13 @@ using effects::Sample;
 struct FoundSamples {
   std::vector<Sample> samples{};  // in the order of their files; registration and login first
   std::vector<std::string>
-      skipped{};                    // "README.md:12: curl reads order.json, which does not exist"
-  std::vector<Sample> from_code{};  // made up for the routes of Spring controllers
+      skipped{};  // "README.md:12: curl reads order.json, which does not exist"
 };
 
 /// The requests that may change something, and the records, in the project's documents, scripts, `.http` files, JSON files and Avro schemas.
 FoundSamples samples_in_project(const std::string& folder);
 
-/// One request for each POST, PUT, PATCH and DELETE of an OpenAPI 3 or Swagger 2 document, without host and port. Empty for any other text.
+/// One request for each POST, PUT, PATCH and DELETE that has its examples in an OpenAPI 3 or Swagger 2 document, without host and port. Empty for any other text.
 std::vector<Sample> samples_in_openapi(std::string_view document, const std::string& origin);
 
 enum class UnknownVariables : std::uint8_t {

@@ -147,12 +147,14 @@ POST api:81/c/7 [Bearer {token}] {}
   EXPECT_NE(samples_in_argument("users=" + avro)->at(0).avro_schema, "");
 }
 
-TEST(Samples, FitsOpenApiSchemas) {
+TEST(Samples, TakesOnlyTheExamplesThatOpenApiStates) {
   const std::string document = R"(openapi: 3.1.0
 servers: [{url: 'https://example.com/v1/'}]
 paths:
+  /orders/{id}/cancel:
+    post: {parameters: [{in: path, name: id, schema: {type: integer}}]}
   /orders/{id}:
-    parameters: [{in: query, name: n, required: true, schema: {type: integer, minimum: 5}}]
+    parameters: [{in: path, name: id, example: 7}, {in: query, name: n, required: true, schema: {example: 5}}]
     put:
       security: [{main: []}]
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/Order'}}}}
@@ -160,34 +162,30 @@ paths:
     post:
       requestBody:
         content:
-          application/x-www-form-urlencoded: {schema: {properties: {username: {}, password: {}}}}
+          application/x-www-form-urlencoded: {schema: {required: [password], properties: {username: {example: kim}, password: {}}}}
   /register:
     post: {requestBody: {content: {application/json: {example: {email: a@b.de, password: x}}}}}
 components:
   securitySchemes: {main: {type: http, scheme: bearer}}
   schemas:
     Order:
-      allOf:
-        - properties: {id: {type: integer}, made: {readOnly: true}}
-        - properties:
-            parent: {$ref: '#/components/schemas/Order'}
-            sku: {anyOf: [{type: 'null'}, {type: string, pattern: '^[A-Z]{2}-\d+$'}]}
-            rate: {type: number, exclusiveMinimum: 0, exclusiveMaximum: 1}
-            zip: {type: string, example: '12'}
-            tags: {items: {enum: [b]}}
+      properties:
+        made: {readOnly: true, example: 1}
+        fails: {type: boolean}
+        units: {type: integer, example: '2'}
+        tags: {items: {example: b}}
 )";
 
   EXPECT_EQ(shown(samples_in_openapi(document, "api")), R"(
 POST :0/v1/register {"email":"a@b.de","password":"x"}
-POST :0/v1/token [application/x-www-form-urlencoded] username=a%40b.de&password=x
-PUT :0/v1/orders/1?n=5 [Bearer {token}] {"sku":"AA-1","rate":0.5,"zip":"12","tags":["b"]}
+PUT :0/v1/orders/7?n=5 [Bearer {token}] {"units":2,"tags":["b"]}
 )");
 }
 
 TEST(Samples, ReadsSwaggerAndNoOtherDocument) {
   const std::string document =
       R"({"swagger":"2.0","basePath":"/api","paths":{"/a":{"post":{"parameters":[
-    {"in":"body","name":"b","schema":{"properties":{"a":{"type":"string","maxLength":3}}}}]}}}})";
+    {"in":"body","name":"b","schema":{"properties":{"a":{"type":"string","example":"sam"}}}}]}}}})";
 
   EXPECT_EQ(shown(samples_in_openapi(document, "api")), "\nPOST :0/api/a {\"a\":\"sam\"}\n");
   EXPECT_TRUE(samples_in_openapi("<html>Not found</html>", "api").empty());
@@ -335,11 +333,11 @@ paths:
 )"},
                 {"parts/a.yaml",
                  R"(A: {properties: {b: {$ref: '#/B'}, c: {$ref: c.json}, d: {$ref: none.json}}}
-B: {type: array, minItems: 2, uniqueItems: true, items: {type: integer}}
+B: {type: array, example: [1, 2]}
 )"},
                 {"parts/c.json", R"({"type":"string","example":"tea"})"}});
 
-  EXPECT_EQ(shown(found.samples), "\nPOST :0/a {\"b\":[1,2],\"c\":\"tea\",\"d\":\"sample\"}\n");
+  EXPECT_EQ(shown(found.samples), "\nPOST :0/a {\"b\":[1,2],\"c\":\"tea\"}\n");
   EXPECT_EQ(
       remarks_of(found.samples),
       "the credentials for key are not known, and not sent;the schema none.json is not found;|");
@@ -361,47 +359,6 @@ TEST(Samples, StopsReadingAndSaysSo) {
     EXPECT_TRUE(found.skipped.back().starts_with(name)) << found.skipped.back();
     EXPECT_LT(found.samples.size(), 20U) << name;
   }
-}
-
-TEST(Samples, MakesBodiesOfSpringsRequestClasses) {
-  const std::string code = "shop/src/main/java/com/example/shop/store/web/";
-  const auto found = found_in(
-      {{"shop/src/main/resources/application.yml",
-        "server:\n  port: ${PORT:8081}\n  servlet:\n    context-path: /shop\n"},
-       {code + "OrderController.java", R"(@RestController
-@RequestMapping("/orders") // @PostMapping("/no")
-class OrderController {
-  static final String PAY = "/{id:\\d+}/pay";
-  @GetMapping public List<Order> all() { return List.of(); }
-  @PostMapping(consumes = "application/json")
-  @ResponseStatus(HttpStatus.CREATED)
-  public ResponseEntity<Map<String, Long>> create(@Valid @RequestBody final OrderRequest request) {}
-  @RequestMapping(method = RequestMethod.PUT, value = PAY)
-  void pay(@PathVariable("id") long order, @RequestParam(required = false) String x, @RequestBody Pay pay) {}
-  record Pay(@Min(5) BigDecimal rate, Money fee) {}
-})"},
-       {code + "OrderRequest.java", R"(@Data @JsonNaming(SnakeCaseStrategy.class)
-public class OrderRequest extends Base {
-  private static final long serialVersionUID = 1L;
-  @Email(message = "no; never") private String contactAddress;
-  @JsonProperty("rows") private List<Line> lines = new ArrayList<>();
-  @JsonIgnore String secret;
-  public int total() { int sum; return 0; }
-  private Kind kind;
-  enum Kind { /* first */ GIFT, PLAIN }
-  static class Line { @Size(max = 3) String sku; }
-})"},
-       {code + "Base.java", "abstract class Base { protected boolean urgent; }"},
-       {"k/src/main/kotlin/A.kt", R"(data class Note(val text: String, val stars: Int? = null)
-@RestController class Notes { @PostMapping("notes") fun add(@RequestBody note: Note) = 1 })"}});
-
-  EXPECT_EQ(shown(found.from_code), R"(
-POST :8080/notes {"text":"sample","stars":1}
-POST :8081/shop/orders {"contact_address":"alice@example.com","rows":[{"sku":"sam"}],"kind":"GIFT","urgent":true}
-PUT :8081/shop/orders/1/pay {"rate":5,"fee":"sample"}
-)");
-  EXPECT_EQ(remarks_of(found.from_code), "||the schema Money is not found;|");
-  EXPECT_EQ(found.from_code.at(1).origin, code + "OrderController.java:6");
 }
 
 }  // namespace
