@@ -54,7 +54,8 @@ struct Difference {
     changed,  // a shared item, which is otherwise left alone; without a `field` it was deleted
     too_low,  // a shared number changed by `found` instead of `expected`
     too_high,
-    acknowledged  // of a race: both inputs are, while a serial order refuses one
+    acknowledged,  // of a race: both inputs are, while a serial order refuses one
+    dead_letter    // a new place, in which nobody reads a whole copy of the input's record
   };
   Reason reason = Reason::missing;
   EffectPlace place{};
@@ -85,6 +86,10 @@ struct Deviation {
     stuck,
     new_outcome,
     race,  // two inputs overlap, and end as neither serial order does
+    // These three are often intended.
+    dead_letter,
+    further_row,  // in a history table
+    miscounted,   // a statistic, or a number of attempts
     undecided,
     other_outcome,  // the user has accepted it, or it was only a detour
     repeated
@@ -102,11 +107,13 @@ struct Deviation {
   std::int64_t status = 0;
   std::string error{};
   std::string lost_by{};  // the setting or fault by which a server lost one of its items
-  bool was_redelivered = false;
+  int deliveries = 0;     // the most times that one program has fetched one of its records
   LOGQUAKE_FIELDS(kind, input, number, marker, is_acknowledged, differences, present, moved,
-                  backlog, status, error, lost_by, was_redelivered);
+                  backlog, status, error, lost_by, deliveries);
 
   bool is_failure() const { return kind < Kind::undecided; }
+  /// Its first difference then has the place that it is named for.
+  bool is_mild() const { return kind >= Kind::dead_letter && is_failure(); }
   /// Whether it has more than a lack, such as a dead letter or another status.
   bool is_diverted() const {
     return !has(Difference::Reason::too_low) &&

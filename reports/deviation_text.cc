@@ -51,6 +51,8 @@ std::string difference_text(const Difference& each) {
       return format("it has a further {} in {}, with {}", noun, place, assignment_text(each));
     case new_place:
       return format("it has a {} in {}", noun, place);
+    case dead_letter:
+      return "the input is whole in " + place;
     case left_over:
       return format("its {} is never taken from {}", noun, place);
     case unowned:
@@ -102,8 +104,9 @@ std::string present_text(const Deviation& deviation) {
 }  // namespace
 
 std::string_view name_of(Deviation::Kind kind) {
-  constexpr std::array names{"lost", "half done", "duplicated",    "stuck",   "new outcome",
-                             "race", "unknown",   "other outcome", "repeated"};
+  constexpr std::array names{"lost",        "half done", "duplicated",    "stuck",
+                             "new outcome", "race",      "dead letter",   "further row",
+                             "miscounted",  "unknown",   "other outcome", "repeated"};
   return names.at(static_cast<std::size_t>(kind));
 }
 
@@ -138,7 +141,8 @@ std::string state_text(const Deviation& deviation) {
                   lag.program, lag.offset, lag.partition, text);
   if (deviation.kind == race) return "no serial order on one copy ends like this: " + text;
   if (deviation.kind == undecided) return text + ", unless it is one that names no input";
-  if (deviation.number == 0 || deviation.kind == duplicated || deviation.kind == repeated)
+  if (deviation.number == 0 || deviation.is_mild() || deviation.kind == duplicated ||
+      deviation.kind == repeated)
     return text;
   if (deviation.kind == stuck) return "an input waits for ever: " + text;
   if (deviation.kind == lost) return "the input was acknowledged, but " + text;

@@ -4,10 +4,12 @@
 #include <utility>
 
 #include "harness/document/patterns.h"
+#include "models/database/statement_faults.h"
 #include "reports/plain_text.h"
 #include "scenarios/common/nodes.h"
 #include "scenarios/program_traffic/facts.h"
 #include "scenarios/user_programs/facts.h"
+#include "scenarios/user_programs/stubs/stub_plan.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
@@ -31,6 +33,10 @@ Duration further_preparation(const Trial& trial, const Observation& reference) {
   if (prepared.size() < 2) return {};
   const auto each = (prepared.back().at - prepared.front().at) / (std::ssize(prepared) - 1);
   return std::chrono::ceil<std::chrono::seconds>(each * (random_rounds - trial.plan.rounds));
+}
+
+int status_of(FaultKind kind) {
+  return kind == FaultKind::status_429 ? 429 : kind == FaultKind::status_500 ? 500 : 503;
 }
 
 /// Up to the fault, the run is the reference run to the nanosecond.
@@ -96,12 +102,14 @@ sim::FaultStep delay_of(const Step& step, Duration at, Duration length) {
                                               logquake::to_text(length))}};
 }
 
-Attacks::Attacks(Trial trial, const Observation& reference, std::vector<std::string> replicated)
+Attacks::Attacks(Trial trial, const Observation& reference, Peers peers)
     : trial_(std::move(trial)),
       first_input_(reference.first_input + further_preparation(trial_, reference)),
-      replicated_(std::move(replicated)) {
+      peers_(std::move(peers)),
+      postgres_servers_(reference.postgres_servers) {
   constexpr std::size_t most_steps = 24;
   const auto second = reference.sent.end() - (trial_.plan.rounds - 1);
+  second_input_ = second->at;
   steps_ = steps_between(second->at, std::next(second)->at, input(), reference);
   left_out_ = steps_.size() - std::min(steps_.size(), most_steps);
   steps_.resize(steps_.size() - left_out_);
@@ -127,9 +135,12 @@ bool Attacks::applies(std::size_t step, FaultKind kind) const {
   if (own.is_modelled)
     return own.kind == Step::Kind::sql ? kind >= FaultKind::error && kind <= FaultKind::outage
                                        : kind == FaultKind::kill;
+  const bool is_stub = contains(peers_.http_stubs, own.peer);
   // A read of a peer that is no store is an HTTP GET.
   if (own.kind == Step::Kind::read)
-    return kind == FaultKind::error || (kind == FaultKind::hang && own.title.starts_with("GET /"));
+    return kind == FaultKind::error ||
+           (kind == FaultKind::hang && own.title.starts_with("GET /")) ||
+           (kind == FaultKind::status_503 && is_stub);
   const bool has_peer = own.kind != Step::Kind::reply && own.kind != Step::Kind::log;
   // These take minutes of simulated time, and a third call to one peer rarely shows more than the first two.
   const bool is_long = kind == FaultKind::outage || kind == FaultKind::stall_and_kill ||
@@ -139,6 +150,7 @@ bool Attacks::applies(std::size_t step, FaultKind kind) const {
   };
   const auto earlier = std::count_if(steps_.data(), &own, is_alike);
   if (is_long && earlier >= 2) return false;
+  const bool is_simulated_sql = own.kind == Step::Kind::sql && !peers_.has_real_databases;
   switch (kind) {
     case FaultKind::error:
     case FaultKind::lost_reply:
@@ -153,6 +165,19 @@ bool Attacks::applies(std::size_t step, FaultKind kind) const {
       return earlier == 0 && (own.kind == Step::Kind::sql || !own.broker.empty());
     case FaultKind::hang:
       return own.kind == Step::Kind::call;
+    case FaultKind::status_429:
+    case FaultKind::status_500:
+      return is_stub && earlier == 0;
+    case FaultKind::status_503:
+      return is_stub;
+    case FaultKind::conflict:
+      return is_simulated_sql;
+    // PostgreSQL has no such timeout by default.
+    case FaultKind::lock_timeout:
+      return is_simulated_sql && earlier == 0 && !contains(postgres_servers_, own.peer);
+    case FaultKind::overtake:
+      return own.is_write() && own.peer != "Kafka" && earlier == 0 &&
+             follows(step, Step::Kind::fetch);
     default:
       return true;
   }
@@ -226,6 +251,22 @@ Duration Attacks::add(const StepFault& fault, sim::FaultPlan& plan) const {
     case FaultKind::hang:
       plan.steps.push_back(delay_of(step, step.at, 1h));
       return 1s;
+    case FaultKind::status_429:
+    case FaultKind::status_500:
+    case FaultKind::status_503:
+      begin(sim::Invoke{std::string(fail_http_action),
+                        format("{} status={}", without_number(step.peer), status_of(fault.kind))});
+      return 1s;
+    case FaultKind::conflict:
+    case FaultKind::lock_timeout:
+      begin(sim::Invoke{
+          std::string(database::fail_statement_action),
+          step.node + (fault.kind == FaultKind::conflict ? "" : " error=lock-timeout")});
+      return 1s;
+    case FaultKind::overtake:
+      plan.steps.push_back(delay_of(step, step.at, 1h));
+      then(stall_length, sim::ProcessCrash{step.node});
+      return then(stall_length + 1s, sim::Restart{step.node});
   }
   return {};
 }
@@ -233,7 +274,7 @@ Duration Attacks::add(const StepFault& fault, sim::FaultPlan& plan) const {
 Duration Attacks::add_failover(const StepFault& fault, sim::FaultPlan& plan) const {
   const auto& step = steps_[fault.step];
   const int first = sim::next_number(plan);
-  if (step.kind == Step::Kind::sql && contains(replicated_, step.peer)) {
+  if (step.kind == Step::Kind::sql && contains(peers_.replicated, step.peer)) {
     plan.steps.push_back({fault.trigger, sim::Invoke{"failover", step.peer}});
     return database_absence;
   }
@@ -253,6 +294,9 @@ Duration Attacks::add_failover(const StepFault& fault, sim::FaultPlan& plan) con
 
 Trial Attacks::trial_with(const StepFault& fault) const {
   auto trial = trial_;
+  if (fault.kind == FaultKind::overtake)
+    trial.plan.third_after =
+        std::chrono::ceil<std::chrono::milliseconds>(steps_[fault.step].at - second_input_) + 100ms;
   trial.length =
       std::max<Duration>(trial.length, std::chrono::ceil<std::chrono::seconds>(
                                            steps_[fault.step].last_at + add(fault, trial.faults)));
@@ -321,12 +365,25 @@ std::string Attacks::sentence(const StepFault& fault) const {
       if (step.kind != Step::Kind::sql)
         return format("{} crashes during {} of {}, and is down for {} s", step.broker, what,
                       step.program, broker_absence / 1s);
-      if (contains(replicated_, step.peer))
+      if (contains(peers_.replicated, step.peer))
         return format("{} fails over to its standby after {} of {}", step.peer, what, step.program);
       return format("{} loses power after {} of {}, and is down for {} s", step.peer, what,
                     step.program, database_absence / 1s);
     case FaultKind::hang:
       return format("{} never answers {} of {}", step.peer, what, step.program);
+    case FaultKind::status_429:
+    case FaultKind::status_500:
+    case FaultKind::status_503:
+      return format("{} answers {} of {} with {}", step.peer, what, step.program,
+                    status_of(fault.kind));
+    case FaultKind::conflict:
+      return format("{} of {} fails with a deadlock or a serialization failure", what,
+                    step.program);
+    case FaultKind::lock_timeout:
+      return format("{} of {} fails with a lock timeout", what, step.program);
+    case FaultKind::overtake:
+      return format("{} waits for {} s while a later input arrives, then {} is killed", what,
+                    stall_length / 1s, step.program);
   }
   return {};
 }

@@ -19,11 +19,22 @@ enum class FaultKind : std::uint8_t {
   sigterm,
   rebalance,
   failover,
-  hang
+  hang,
+  status_429,
+  status_500,
+  status_503,
+  conflict,
+  lock_timeout,
+  overtake
 };
-inline constexpr std::array fault_names{
-    "kill",    "error",     "failed commit", "lost reply", "long outage", "stall, then kill",
-    "SIGTERM", "rebalance", "failover",      "hang"};
+inline constexpr std::array fault_names{"kill",          "error",
+                                        "failed commit", "lost reply",
+                                        "long outage",   "stall, then kill",
+                                        "SIGTERM",       "rebalance",
+                                        "failover",      "hang",
+                                        "HTTP 429",      "HTTP 500",
+                                        "HTTP 503",      "conflict",
+                                        "lock timeout",  "overtake, then kill"};
 
 struct StepFault {
   std::size_t step = 0;
@@ -41,11 +52,17 @@ const Step* writer_of(const report::EffectPlace& place, const std::vector<Step>&
 /// The request at `at` waits for that long. Up to then, a run must be the one that had the step.
 sim::FaultStep delay_of(const Step& step, Duration at, Duration length);
 
+/// The nodes that some faults need.
+struct Peers {
+  std::vector<std::string> replicated{};  // database servers that have a standby
+  std::vector<std::string> http_stubs{};
+  bool has_real_databases = false;
+};
+
 class Attacks {
  public:
   /// `reference` is a run of `trial` with at least three inputs, far enough apart. The second is attacked: the first opens connections, and the third shows what a backlog does.
-  /// `replicated` are the database servers that have a standby.
-  Attacks(Trial trial, const Observation& reference, std::vector<std::string> replicated = {});
+  Attacks(Trial trial, const Observation& reference, Peers peers);
 
   const std::vector<Step>& steps() const { return steps_; }
   const Input& input() const { return trial_.plan.inputs.back(); }
@@ -72,7 +89,9 @@ class Attacks {
 
   Trial trial_;
   Duration first_input_;  // in a random trial
-  std::vector<std::string> replicated_;
+  Peers peers_;
+  std::vector<std::string> postgres_servers_;
+  Duration second_input_;
   std::vector<Step> steps_;
   std::size_t left_out_ = 0;
   std::map<std::string, Duration> session_timeouts_;  // by program

@@ -63,8 +63,7 @@ class InputCampaign {
             input_.may_fail || !input_.update.empty() ? std::nullopt : failure_value_of(input_))
       return doubt_error_path(
           format("with {}={} in {}", value->field, value->found, report::place_text(value->place)));
-    const Attacks attacks(reference_, calm.front().observation,
-                          servers_with_standby(bench_.document()));
+    const Attacks attacks(reference_, calm.front().observation, peers_in(bench_.document()));
     findings_.begin_input(attacks.steps());
     if (input_.sample.is_command() && input_.sample.topic.empty() && !attacks.steps().empty())
       tested_.receiver = attacks.steps().front().program;
@@ -306,6 +305,12 @@ std::string harms_text(const std::vector<FindingList::Entry>& findings) {
       add_once(others, format("the checker {} fails", each.checker));
     } else if (each.failure.kind == Deviation::Kind::race) {
       add_once(others, std::string("there is a race"));
+    } else if (each.failure.kind == Deviation::Kind::dead_letter) {
+      add_once(others, std::string("inputs become dead letters"));
+    } else if (each.failure.kind == Deviation::Kind::further_row) {
+      add_once(others, std::string("a history has further rows"));
+    } else if (each.failure.kind == Deviation::Kind::miscounted) {
+      add_once(others, std::string("a count is off"));
     } else if (each.failure.kind == Deviation::Kind::new_outcome) {
       add_once(others, std::string("an outcome is new"));
     } else {
@@ -333,6 +338,8 @@ void conclude(const std::vector<FindingList::Entry>& findings, const AttackLog& 
     result.reason = result.doubts.front().substr(0, result.doubts.front().find('\n'));
   } else {
     result.reason = "these effects held in " + effort;
+    if (const auto untried = untried_faults(result.inputs); !untried.empty())
+      result.not_checked.push_back("these faults, which fit no step: " + joined(untried, "; "));
   }
   result.headline = format("{}: {}", upper_case(name_of(result.verdict)), result.reason);
 }
@@ -345,6 +352,7 @@ std::vector<FindingList::Entry> run_campaign(Workbench& bench,
   AttackLog log(bench, result);
   for (const auto& input : inputs) InputCampaign(log, input).run(seeds);
   result.runs = bench.runs();
+  log.findings.put_mild_last();
   conclude(log.findings.entries(), log);
   return log.findings.entries();
 }

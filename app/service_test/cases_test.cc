@@ -118,7 +118,8 @@ class RunBuilder {
                                                                  {"collection", collection},
                                                                  {"stub", stub}};
     const auto parts = config::all_matches(line, R"(^(\w+) (\w+) \| (\S+) \| (.*))").at(0).groups;
-    const report::EffectPlace place{kinds.at(parts[1]), naming_(parts[2])};
+    const report::EffectPlace place{kinds.at(parts[1]),
+                                    parts[2] == "in" ? "in" : naming_(parts[2])};
     auto item = std::ranges::find_if(
         seen.items, [&](const Item& each) { return each.place == place && each.key == parts[3]; });
     if (item == seen.items.end())
@@ -127,12 +128,15 @@ class RunBuilder {
                  parts[3],
                  {},
                  place.kind == topic ? Item::Nature::repeatable : Item::Nature::stored});
+    if (parts[2] == "in") item->deliveries = 1;
     if (item->versions.empty() && parts[4].find("=+") != std::string::npos)
       item->versions.push_back({0s, {{naming_("name"), "shared"}}});
     for (const auto& change : config::all_matches(parts[4], "[^>]+")) {
       auto fields = item->versions.empty() ? effects::Fields() : item->now();
       for (const auto& each : config::all_matches(change.groups[0], R"((\S+)=(\+?)(\S+))")) {
-        auto& value = fields[naming_(each.groups[1])];
+        // The parts of a record have fixed names.
+        const auto part = config::captured(each.groups[1], R"(^(value\.))");
+        auto& value = fields[part + naming_(each.groups[1].substr(part.size()))];
         const auto sum =
             parse_number<int>(value).value_or(0) + parse_number<int>(each.groups[3]).value_or(0);
         value = each.groups[2].empty() ? each.groups[3] : std::to_string(sum);
@@ -244,7 +248,8 @@ TEST(EffectCases, DecideTheVerdictOfARun) {
         report::Deviations{{{.kind = kind, .differences = {report::Difference()}}}});
     return report::judge(observed, {}, {}).verdict;
   };
-  for (const auto kind : {lost, half_done, duplicated, stuck, new_outcome, race})
+  for (const auto kind : {lost, half_done, duplicated, stuck, new_outcome, race, dead_letter,
+                          further_row, miscounted})
     EXPECT_EQ(verdict_with(kind), report::Verdict::violated) << name_of(kind);
   EXPECT_EQ(verdict_with(undecided), report::Verdict::unknown);
   EXPECT_EQ(verdict_with(other_outcome), report::Verdict::passed);

@@ -13,6 +13,8 @@ Cure general_cure(const Deviation& failure) {
   if (failure.kind == duplicated)
     return std::ranges::any_of(failure.differences, is_in_store) ? Cure::exactly_once
                                                                  : Cure::idempotency_key;
+  if (failure.is_mild())
+    return failure.kind == dead_letter ? Cure::accept_dead_letter : Cure::accept_or_write_once;
   if (failure.kind == race) return Cure::lock;
   if (failure.kind == stuck) return Cure::reconnect;
   if (failure.kind == new_outcome) return Cure::no_fallback;
@@ -34,6 +36,7 @@ Cure cure_for(const Attacks& attacks, const StepFault& fault, const Deviation& f
   using Reason = report::Difference::Reason;
   const auto& steps = attacks.steps();
   const auto& step = steps[fault.step];
+  if (failure.is_mild()) return general_cure(failure);
   if (failure.kind == Deviation::Kind::duplicated) {
     const auto* writer = writer_of(failure.differences.front().place, steps, fault.step);
     if (writer != nullptr && writer->is_modelled && writer->kind == sql) return Cure::upsert_sink;
@@ -49,7 +52,7 @@ Cure cure_for(const Attacks& attacks, const StepFault& fault, const Deviation& f
   const bool has_written = attacks.follows(fault.step, sql) || attacks.follows(fault.step, store);
   const bool is_error = fault.kind == FaultKind::error || fault.kind == FaultKind::failed_commit ||
                         fault.kind == FaultKind::outage || fault.kind == FaultKind::lost_reply ||
-                        fault.kind >= FaultKind::failover;
+                        (fault.kind >= FaultKind::failover && fault.kind != FaultKind::overtake);
   if (!attacks.follows(fault.step, fetch)) {
     const auto is_own_send = [&step](const Step& each) {
       return each.kind == produce && each.program == step.program;
@@ -57,7 +60,8 @@ Cure cure_for(const Attacks& attacks, const StepFault& fault, const Deviation& f
     if (std::none_of(&step, steps.data() + steps.size(), is_own_send)) return general_cure(failure);
     return has_written ? Cure::mark_after_send : Cure::await_send;
   }
-  const bool was_executed = fault.kind == FaultKind::lost_reply || fault.kind == FaultKind::sigterm;
+  const bool was_executed = fault.kind == FaultKind::lost_reply ||
+                            fault.kind == FaultKind::sigterm || fault.kind == FaultKind::failover;
   if (!attacks.input().update.empty() && failure.has(Reason::unfinished)) return Cure::keep_order;
   const auto is_own_commit = [&step](const Step& each) {
     return each.kind == commit && each.program == step.program;
@@ -66,11 +70,17 @@ Cure cure_for(const Attacks& attacks, const StepFault& fault, const Deviation& f
   // An encoded record hides its marker, but a kill before the commit is sure to bring it again.
   const bool comes_again =
       fault.kind == FaultKind::kill && commits && !attacks.follows(fault.step, commit);
-  if ((failure.was_redelivered || comes_again) &&
+  // A record that came again and again was retried until the program gave up.
+  if (((failure.deliveries > 1 && (fault.kind != FaultKind::outage || failure.deliveries == 2)) ||
+       comes_again) &&
       (has_written || (was_executed && (step.kind == sql || step.kind == store))))
     return Cure::mark_last;
+  if (is_error && !attacks.follows(fault.step, commit) && fault.kind >= FaultKind::status_429)
+    return fault.kind <= FaultKind::status_503 ? Cure::check_status : Cure::retry_transaction;
   if (is_error && !attacks.follows(fault.step, commit))
     return step.kind == produce ? Cure::await_and_do_not_skip : Cure::do_not_skip;
+  if (commits && fault.kind == FaultKind::overtake && !attacks.follows(fault.step, commit))
+    return Cure::commit_in_order;
   return commits ? Cure::commit_later : Cure::start_earliest;
 }
 
@@ -151,6 +161,17 @@ std::string text_of(Cure cure) {
     case Cure::earliest_at_first:
       return "set auto.offset.reset=earliest (KafkaJS: fromBeginning; sarama: OffsetOldest): a "
              "group without a committed offset skips what is already in the topic";
+    case Cure::check_status:
+      return "check the status of the response, and retry after a 429 or a 5xx before you commit";
+    case Cure::retry_transaction:
+      return "repeat the transaction after a deadlock, a serialization failure or a lock timeout";
+    case Cure::commit_in_order:
+      return "commit an offset only when all earlier records of its partition are done";
+    case Cure::accept_dead_letter:
+      return "accept this if somebody replays that topic; otherwise retry in place";
+    case Cure::accept_or_write_once:
+      return "accept this if it may be inexact; otherwise write it in one transaction with the "
+             "input's id";
   }
   return {};
 }

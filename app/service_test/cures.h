@@ -37,7 +37,12 @@ enum class Cure : std::uint8_t {
   durable_commit,
   set_timeout,
   retry_connector,
-  earliest_at_first
+  earliest_at_first,
+  check_status,
+  retry_transaction,
+  commit_in_order,
+  accept_dead_letter,
+  accept_or_write_once
 };
 
 Cure cure_for(const Attacks& attacks, const StepFault& fault, const Deviation& failure);

@@ -1,6 +1,7 @@
 #include "app/service_test/finding_list.h"
 
 #include <algorithm>
+#include <numeric>
 #include <utility>
 
 #include "reports/deviation_text.h"
@@ -23,9 +24,17 @@ std::vector<report::Difference> signature_of(const Deviation& deviation) {
   return all;
 }
 
+/// A program that skips a record after any error does so after these too. Likewise for an early commit.
+Cure root_of(Cure cure) {
+  if (cure == Cure::check_status || cure == Cure::retry_transaction) return Cure::do_not_skip;
+  return cure == Cure::commit_in_order ? Cure::commit_later : cure;
+}
+
 bool is_same_bug(const FindingList::Entry& known, const FindingList::Entry& next) {
   if (!known.checker.empty() || !next.checker.empty()) return known.checker == next.checker;
   if (known.failure.kind != next.failure.kind) return false;
+  if (next.failure.is_mild())
+    return known.failure.differences.front().place == next.failure.differences.front().place;
   const bool is_alike = signature_of(known.failure) == signature_of(next.failure);
   const bool is_same_step = known.input == next.input && known.step == next.step && next.step > 0;
   if (next.failure.kind == Deviation::Kind::duplicated) {
@@ -45,7 +54,8 @@ bool is_same_bug(const FindingList::Entry& known, const FindingList::Entry& next
     return is_alike;
   // Which of several writes is missing depends on the fault, and so does the wording of the fix.
   const bool is_half_done = next.failure.kind == Deviation::Kind::half_done;
-  return (known.cure == next.cure || is_half_done) && known.program == next.program &&
+  return (root_of(known.cure) == root_of(next.cure) || is_half_done) &&
+         known.program == next.program &&
          (is_alike || known.example.plan.inputs.back().sample.title() ==
                           next.example.plan.inputs.back().sample.title());
 }
@@ -68,7 +78,9 @@ FindingList::Entry FindingList::entry_of(const Deviation& failure, const Attempt
       (attempt.step == 0 || (entry.cure == Cure::claim_rows && writer->program == attempt.program));
   // The line of a response says nothing about what is missing after it.
   const bool is_at_reply = attempt.step > 0 && steps_.at(hit).kind == Step::Kind::reply;
-  if (failure.kind == Deviation::Kind::duplicated || is_repeated_work || is_at_reply) {
+  const bool is_about_write = failure.kind == Deviation::Kind::duplicated ||
+                              (failure.is_mild() && failure.kind != Deviation::Kind::dead_letter);
+  if (is_about_write || is_repeated_work || is_at_reply) {
     entry.step = writer - steps_.data() + 1;
     if (entry.program.empty()) entry.program = writer->program;
   }
@@ -103,7 +115,8 @@ std::int64_t FindingList::add(Entry failure, const std::string& state, const Att
     }
     // Another input may have the same outcome. A different one must be seen before it is accepted.
     if (!entries_[at].acceptances.empty() &&
-        (adds_place || signature_of(entries_[at].failure) == signature_of(deviation))) {
+        (adds_place || deviation.is_mild() ||
+         signature_of(entries_[at].failure) == signature_of(deviation))) {
       for (const auto& each : effects::acceptances_of(deviation))
         add_once(entries_[at].acceptances, each);
     }
@@ -136,6 +149,28 @@ std::int64_t FindingList::add(Entry failure, const std::string& state, const Att
   return std::ssize(entries_);
 }
 
+void FindingList::put_mild_last() {
+  std::vector<std::size_t> order(entries_.size());
+  std::iota(order.begin(), order.end(), 0);
+  std::stable_partition(order.begin(), order.end(),
+                        [this](std::size_t at) { return !entries_[at].failure.is_mild(); });
+  auto entries = std::exchange(entries_, {});
+  auto findings = std::exchange(result_.findings, {});
+  for (const auto at : order) {
+    entries_.push_back(std::move(entries[at]));
+    result_.findings.push_back(std::move(findings[at]));
+  }
+  const auto renumber = [&order](FaultOutcome& run) {
+    if (run.finding > 0)
+      run.finding =
+          std::ranges::find(order, static_cast<std::size_t>(run.finding) - 1) - order.begin() + 1;
+  };
+  for (auto& input : result_.inputs) {
+    for (auto& step : input.steps) std::ranges::for_each(step.faults, renumber);
+    std::ranges::for_each(input.other_runs, renumber);
+  }
+}
+
 FaultOutcome FindingList::record(const TrialResult& run, const Attempt& attempt) {
   FaultOutcome outcome{attempt.fault};
   bool has_outcome = false;
@@ -145,7 +180,8 @@ FaultOutcome FindingList::record(const TrialResult& run, const Attempt& attempt)
   const Deviation* last = nullptr;
   for (const auto& each : run.deviations) {
     // Later inputs of the same run mostly show the same bug in another form.
-    if (!each.is_failure() || (last != nullptr && last->kind == each.kind && !each.is_diverted()))
+    if (!each.is_failure() ||
+        (last != nullptr && last->kind == each.kind && !each.is_diverted() && !each.is_mild()))
       continue;
     last = &each;
     const auto state = report::state_text(each);

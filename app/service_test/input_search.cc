@@ -294,7 +294,13 @@ class InputSearch {
         is_over_budget())
       return add_once(found_.left_out,
                       sample.title() + ": there are too many samples; name it with --sample");
-    const auto best = best_variant(sample, tries_it_alone);
+    auto best = best_variant(sample, tries_it_alone);
+    if (best.reach.empty() && is_given_ && tries_it_alone && given_.prepare.empty()) {
+      // A timer may write the effect minutes later.
+      auto variants = marked_variants({.sample = sample});
+      variants.resize(std::min<std::size_t>(variants.size(), 1));
+      if (!variants.empty()) try_variants(sample, variants, best, effects::patience);
+    }
     if (best.reach.empty()) return;
     if (const auto other = with_consumed_topic(sample, best.reach)) {
       const auto known = chosen_.size();
@@ -366,10 +372,11 @@ class InputSearch {
   }
 
   /// Sends each twice, because the second may collide with the first. Leaves those that are still untried.
-  void try_variants(const Sample& sample, std::vector<Input>& variants, Best& best) {
+  void try_variants(const Sample& sample, std::vector<Input>& variants, Best& best,
+                    Duration every = 2s) {
     auto inputs = setup_;
     for (const auto& variant : variants) inputs.insert(inputs.end(), 2, variant);
-    const auto result = run_with_repairs(bench_, {{.inputs = inputs, .every = 2s, .rounds = 1}},
+    const auto result = run_with_repairs(bench_, {{.inputs = inputs, .every = every, .rounds = 1}},
                                          "placing the marker in " + variants.front().title());
     failed_seed_ = result.observation.failed_setup;
     const auto& sent = result.observation.sent;

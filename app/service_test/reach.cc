@@ -21,9 +21,10 @@ Reach reach_of(const effects::SentInput& sent, const effects::Ownership& ownersh
                const Observation& observation) {
   Reach reach;
   if (!sent.is_acknowledged) return reach;
-  const auto end = sent.number < std::ssize(observation.sent)
-                       ? observation.sent[static_cast<std::size_t>(sent.number)].at
-                       : sent.at + 2s;
+  const auto next = observation.sent.begin() + sent.number;
+  const auto interval = sent.number > 1 ? sent.at - next[-2].at : 0s;
+  const auto end =
+      next != observation.sent.end() ? next->at : sent.at + std::max<Duration>(interval, 2s);
   const auto add = [&reach](const Item& item, int points) {
     const bool is_log = item.place.kind == EffectPlace::Kind::log;
     // A marker that makes the sample invalid sends it to a dead letter topic, so any other is preferred.

@@ -36,6 +36,9 @@ enum class AttackResult : std::uint8_t {
   stuck,
   new_outcome,
   race,
+  dead_letter,
+  further_row,
+  miscounted,
   unknown,
   other_outcome,
   repeated,
@@ -44,7 +47,8 @@ enum class AttackResult : std::uint8_t {
   missed
 };
 LOGQUAKE_ENUM_NAMES(AttackResult, missed, "lost", "half done", "duplicated", "stuck", "new outcome",
-                    "race", "unknown", "other outcome", "repeated", "violated", "ok", "missed");
+                    "race", "dead letter", "further row", "miscounted", "unknown", "other outcome",
+                    "repeated", "violated", "ok", "missed");
 
 constexpr AttackResult result_of(report::Deviation::Kind kind) {
   return static_cast<AttackResult>(kind);

@@ -26,6 +26,8 @@ namespace {
 
 using PlaceKind = report::EffectPlace::Kind;
 
+constexpr Duration learning_interval = 1100ms;
+
 Trial trial_of(const Workbench& bench, const Input& input, Duration every, std::int64_t rounds) {
   Trial trial{{.inputs = bench.file.plan.inputs, .every = every, .rounds = rounds}};
   std::erase_if(trial.plan.inputs, [](const Input& each) { return !each.is_setup; });
@@ -71,7 +73,7 @@ Lesson learn_by_running(Workbench& bench, Input input) {
     if (!run.checker.empty()) lesson.violations.emplace_back(trial, run);
     return std::move(run.observation);
   };
-  lesson.plain = observe(trial_of(bench, input, 1100ms, 8));
+  lesson.plain = observe(trial_of(bench, input, learning_interval, 8));
   if (!lesson.problem.empty() || lesson.plain.sent.empty()) return lesson;
   auto varied = trial_of(bench, input, 500ms, 11);
   varied.plan.is_varied = true;
@@ -198,6 +200,31 @@ void report_gaps(const Input& input, const Observation& observation, TestResult&
                                          : one_for_each_marker));
 }
 
+/// A call to the internet that follows each input is a part of its work, unless the owner tolerates it.
+void doubt_failing_calls(const Workbench& bench, const Input& input, const Observation& observation,
+                         TestResult& result) {
+  for (const auto& program : effects::tables_at(bench.scenario().document, "program")) {
+    const auto name = effects::text_at(program, "name");
+    const auto seen = observation.programs.find(name);
+    if (seen == observation.programs.end()) continue;
+    for (const auto& [host, times] : seen->second.missed_hosts) {
+      const auto is_followed = [&times](const effects::SentInput& sent) {
+        const auto next = std::ranges::lower_bound(times, sent.at);
+        return !sent.is_judged || (next != times.end() && *next < sent.at + learning_interval);
+      };
+      const auto names_it = [&host](const Value& each) { return each.text().contains(host); };
+      if (!contains(host, '.') || !std::ranges::all_of(observation.sent, is_followed) ||
+          std::ranges::any_of(effects::tables_at(program, "tolerate"), names_it))
+        continue;
+      add_once(result.doubts,
+               format("{} calls {} for each {}, and that call always fails here\nGive it a "
+                      "[[stub]] under `hosts`. If the call is no part of the work, add tolerate = "
+                      "[\"{}\"] to its [[program]].",
+                      name, host, input.title(), host));
+    }
+  }
+}
+
 void report_unreached(const Workbench& bench, const std::vector<std::string>& reached,
                       TestResult& result) {
   std::vector<std::string> lines;
@@ -310,6 +337,7 @@ std::vector<LearntInput> specify(Workbench& bench, const GivenInputs& given, boo
     }
     merge_into(input, lesson, relearns, result);
     report_gaps(input, lesson.plain, result);
+    doubt_failing_calls(bench, input, lesson.plain, result);
     idle.add(input, lesson.plain, bench.document());
     for (const auto& step : lesson.plain.steps)
       add_once(reached,

@@ -91,7 +91,7 @@ void add_commands(const FindingList::Entry& entry, std::size_t number, const Wor
                           shell_quoted(format("{}/{}.toml", destination.path(), name)),
                           seed == 1 ? "" : format(" --seed {}", seed));
   // A plain loss can be accepted too, but that is rarely meant.
-  if (!finding.acceptance.empty() && entry.failure.is_diverted())
+  if (!finding.acceptance.empty() && (entry.failure.is_diverted() || entry.failure.is_mild()))
     finding.accept =
         format("{} test {}--accept {}{}", program,
                settings.subject.empty() ? "" : shell_quoted(settings.subject) + " ", number,

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "harness/scenario/real_databases.h"
 #include "scenarios/common/nodes.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
@@ -32,19 +33,36 @@ std::vector<std::string> unattacked_parts(const std::vector<Step>& steps, const 
   return parts;
 }
 
-std::vector<std::string> servers_with_standby(const Value& scenario) {
+Peers peers_in(const Value& scenario) {
   const auto or_first = [](const std::string& server) {
     return server.empty() ? "database-1" : server;
   };
-  std::vector<std::string> servers;
+  Peers peers{.has_real_databases = has_real_databases(scenario)};
+  for (const auto& stub : tables_at(scenario, "stub")) {
+    if (text_at(stub, "protocol") != "smtp")
+      peers.http_stubs.push_back(text_at(stub, "name") + "-1");
+  }
   for (const auto& replica : tables_at(scenario, "replica")) {
     const auto primary = or_first(text_at(replica, "of"));
     const auto is_it = [&](const Value& each) {
       return text_at(each, "engine") == "postgres" && or_first(text_at(each, "server")) == primary;
     };
-    if (std::ranges::any_of(tables_at(scenario, "database"), is_it)) add_once(servers, primary);
+    if (std::ranges::any_of(tables_at(scenario, "database"), is_it))
+      add_once(peers.replicated, primary);
   }
-  return servers;
+  return peers;
+}
+
+std::vector<std::string> untried_faults(const std::vector<TestedInput>& inputs) {
+  std::vector<std::string> names(fault_names.begin(), fault_names.end());
+  for (const auto& input : inputs) {
+    for (const auto& step : input.steps) {
+      for (const auto& run : step.faults) {
+        if (run.outcome != AttackResult::missed) std::erase(names, run.fault);
+      }
+    }
+  }
+  return names;
 }
 
 }  // namespace logquake::scenario::service_test

@@ -121,7 +121,8 @@ constexpr std::string_view test_schema = R"json({
     "findings": {"type": "array", "items": {
       "type": "object",
       "required": ["harm", "input", "place", "step", "fault", "state", "cure", "program", "other_faults", "replay"],
-      "properties": {"harm": {"enum": ["lost", "half done", "duplicated", "stuck", "new outcome", "race", "violated"]},
+      "properties": {"harm": {"enum": ["lost", "half done", "duplicated", "stuck", "new outcome", "race",
+                                      "dead letter", "further row", "miscounted", "violated"]},
         "source": {"$ref": "#/$defs/source"},
         "source_step": {"type": "string", "description": "the step whose line that is"},
         "code": {"$ref": "#/$defs/texts", "description": "the numbered lines around it"},
@@ -146,7 +147,7 @@ constexpr std::string_view test_schema = R"json({
       "type": "object", "required": ["fault", "outcome", "state", "finding"],
       "properties": {"fault": {"type": "string"}, "state": {"type": "string"},
         "outcome": {"enum": ["ok", "repeated", "other outcome", "missed", "unknown", "lost", "half done", "duplicated",
-                             "stuck", "new outcome", "race", "violated"]},
+                             "stuck", "new outcome", "race", "dead letter", "further row", "miscounted", "violated"]},
         "finding": {"type": "integer", "description": "from 1; 0: none"}}}}
   }
 }

@@ -2,6 +2,7 @@
 
 Without options it is correct: it retries an idempotent write, and then commits the offset.
 """
+import contextlib
 import functools
 import json
 import os
@@ -41,7 +42,7 @@ def execute(statement: str, order: Order) -> Any:
 def exchange(address: tuple[str, int], request: str, success: bytes) -> None:
     with socket.create_connection(address, timeout=10) as peer:
         peer.sendall(request.encode())
-        if not peer.recv(4096).startswith(success):
+        if not peer.recv(4096).startswith(b"HTTP" if "ignores-status" in OPTIONS else success):
             raise OSError("the request failed")
 
 
@@ -139,6 +140,27 @@ def redis(order: Order) -> None:
     exchange(("localhost", 6379), f"*{len(words)}\r\n" + "".join(f"${len(w)}\r\n{w}\r\n" for w in words), b":")
 
 
+def mailed(order: Order) -> None:
+    row(order)
+    ping()
+
+
+def ping() -> None:
+    with contextlib.suppress(OSError):
+        socket.create_connection(("mail.example.com", 443), timeout=10).close()
+
+
+def relayed(order: Order) -> None:
+    """Stores an invoice and a cursor with its serial id, which has a gap after a rollback."""
+    execute("WITH new AS (INSERT INTO invoices (order_id) SELECT %(id)s WHERE NOT EXISTS "
+            "(SELECT 1 FROM invoices WHERE order_id = %(id)s) RETURNING id) UPDATE stock SET units = new.id FROM new", order)
+
+
+def windowed(order: Order) -> None:
+    """Lowers the stock half a minute after the offset's commit."""
+    threading.Timer(30, execute, ("UPDATE stock SET units = units - 2", order)).start()
+
+
 def nothing(order: Order) -> None:
     pass
 
@@ -169,7 +191,8 @@ def handle(topic: str, value: bytes) -> None:
         if "crash-on-malformed" in OPTIONS:
             raise
         return
-    writes = (row, dated, counter, price, named, cancel, book, sell, notify, transact, enveloped, total, call, redis, nothing)
+    writes = (row, dated, counter, price, named, cancel, book, sell, notify, transact, enveloped, total, call, redis,
+              mailed, relayed, windowed, nothing)
     write = {each.__name__: each for each in writes}[EFFECT]
     while True:
         try:
@@ -177,7 +200,9 @@ def handle(topic: str, value: bytes) -> None:
                 print("logquake: never redelivered", flush=True)
             SEEN.add(order["id"])
             return write(order)
-        except (OSError, psycopg2.Error):
+        except (OSError, psycopg2.Error) as error:
+            if "skips-conflict" in OPTIONS and isinstance(error, psycopg2.extensions.TransactionRollbackError):
+                return
             if "dead-letter" in OPTIONS:
                 return forward("orders-dlq", value)
             if "empty-dead-letter" in OPTIONS:
@@ -185,6 +210,11 @@ def handle(topic: str, value: bytes) -> None:
             if "retry-topic" in OPTIONS and topic == "orders":
                 return forward("orders-retry", value)
             time.sleep(5)
+
+
+def handle_and_commit(consumer: Consumer, message: Any) -> None:
+    handle(message.topic(), message.value())
+    consumer.commit(message, asynchronous=False)
 
 
 def consume(topic: str, delay: float) -> None:
@@ -195,6 +225,9 @@ def consume(topic: str, delay: float) -> None:
     while True:
         message = consumer.poll(5.0)
         if message is None or message.error():
+            continue
+        if "threads" in OPTIONS:
+            threading.Thread(target=handle_and_commit, args=(consumer, message)).start()
             continue
         time.sleep(delay)
         if "commit-first" in OPTIONS:
@@ -207,4 +240,6 @@ def consume(topic: str, delay: float) -> None:
 if "retry-topic" in OPTIONS:
     threading.excepthook = lambda _: os._exit(1)  # a commit fails after max.poll.interval.ms
     threading.Thread(target=consume, args=("orders-retry", 3), daemon=True).start()
+if EFFECT == "mailed":
+    ping()
 consume("orders", 0)

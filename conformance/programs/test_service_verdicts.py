@@ -58,9 +58,9 @@ def test_no_name_hides_a_bug_or_its_repair(project: Project, table: str, column:
 
 def test_a_dead_letter_fails_until_it_is_accepted_and_only_if_it_has_the_input(project: Project) -> None:
     findings = project.use("worker row dead-letter").test(RECORD, code=1)["findings"]
-    assert {each["harm"] for each in findings} == {"lost", "new outcome"}
+    assert {each["harm"] for each in findings} == {"dead letter"}
     learnt = project.effects.read_text()
-    assert "has 2 findings" in project.cli("test", "--accept=3", "--out=out", code=4)
+    assert "has 1 finding" in project.cli("test", "--accept=3", "--out=out", code=4)
     for each in findings:
         assert "topic orders-dlq" in project.cli(*shlex.split(each["accept"])[1:], code=0)
     assert project.effects.read_text().startswith(learnt)

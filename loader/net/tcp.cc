@@ -211,9 +211,10 @@ class TcpSocket final : public Stream {
     is_closed_by_peer_ = false;
     auto* listener = is_own(remote) ? listener_for_connection(remote.port) : nullptr;
     if (const auto name = unknown_host_at(remote.address); !name.empty()) {
-      refuse(unknown_host_prefix + std::string(name) + " (" + unknown_host_port_prefix +
-                 std::to_string(remote.port) + "; map it to a machine in `hosts`)",
-             0);
+      // Each attempt is reported, because `logquake test` asks whether each input makes one.
+      emit(FrameKind::unsupported, 0, 0,
+           unknown_host_prefix + std::string(name) + " (" + unknown_host_port_prefix +
+               std::to_string(remote.port) + "; map it to a machine in `hosts`)");
       end_with_error(EHOSTUNREACH);
     } else if (!listener) {
       id_ = ++last_connection_id;

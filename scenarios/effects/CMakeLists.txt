@@ -4,6 +4,7 @@ logquake_library(effects
     ledger/acceptance.cc
     ledger/deviations.cc
     ledger/item_log.cc
+    ledger/mild_outcomes.cc
     ledger/own_items.cc
     ledger/ownership.cc
     ledger/race_outcome.cc

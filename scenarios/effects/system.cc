@@ -104,6 +104,9 @@ System effects_system() {
                  {"consumers", "a list of texts", "",
                   "PROGRAM:TOPIC; the inputs wait until each has begun to fetch"},
                  duration_key("every", 1s, "the least interval between inputs"),
+                 duration_key("third_after", 0s,
+                              "unless zero, the interval before the third round, as a finding of "
+                              "`test` replays it"),
                  number_key("rounds", 0, 900, "0",
                             "how often each input is sent; 0: until the faults heal"),
                  {"accept", "tables", "", "an outcome that `logquake test --accept` has allowed"},
@@ -119,7 +122,7 @@ System effects_system() {
       .checkers =
           {{std::string(report::effects_checker),
             "each input of `effects` has all its effects once, or has failed and has none"}},
-      .facts = sim::shapes_of<sim::FactList<ProgramListening, TopicRequested>>,
+      .facts = sim::shapes_of<sim::FactList<ProgramListening, TopicRequested, HostMissed>>,
       .import_configuration =
           [](Value& document, Problems& problems) {
             effects::import_effects(document, problems);

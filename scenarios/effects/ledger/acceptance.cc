@@ -44,6 +44,19 @@ Difference pattern_of(const Difference& each) {
           .found = accepted_value(each)};
 }
 
+/// They cover each variant in that place, for all inputs.
+std::vector<Acceptance> mild_acceptances(const report::Deviation& deviation) {
+  using enum Difference::Reason;
+  std::vector<Acceptance> all;
+  for (const auto& each : deviation.differences) {
+    const bool is_shared = each.reason == too_low || each.reason == too_high;
+    for (const auto reason : is_shared ? std::vector{too_low, too_high} : std::vector{each.reason})
+      add_once(all, Acceptance{"", {{reason, each.place, each.field}}});
+    if (each.reason == dead_letter) break;
+  }
+  return all;
+}
+
 }  // namespace
 
 std::vector<Difference> not_accepted(const std::vector<Difference>& differences,
@@ -75,6 +88,7 @@ bool is_excused_by_control(const report::Deviation& without_faults, bool has_mor
 
 std::vector<Acceptance> acceptances_of(const report::Deviation& deviation) {
   if (deviation.kind == report::Deviation::Kind::stuck) return {};
+  if (deviation.is_mild()) return mild_acceptances(deviation);
   std::vector<Difference> patterns;
   for (const auto& each : deviation.differences) add_once(patterns, pattern_of(each));
   // A shared item belongs to no single input, and a duplicate is the same harm either way.

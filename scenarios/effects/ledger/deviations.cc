@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "scenarios/effects/ledger/acceptance.h"
+#include "scenarios/effects/ledger/mild_outcomes.h"
 #include "scenarios/effects/ledger/race_outcome.h"
 #include "scenarios/effects/ledger/shared_items.h"
 #include "scenarios/effects/plan/failure_words.h"
@@ -24,7 +25,7 @@ void add_evidence(const std::vector<const Item*>& items, Deviation& deviation) {
   for (const auto* item : items) {
     if (deviation.backlog.program.empty()) deviation.backlog = item->backlog;
     if (deviation.lost_by.empty()) deviation.lost_by = item->lost_by;
-    deviation.was_redelivered = deviation.was_redelivered || item->deliveries > 1;
+    deviation.deliveries = std::max(deviation.deliveries, item->deliveries);
   }
 }
 
@@ -79,13 +80,32 @@ class Comparison {
     found_.push_back(std::move(deviation));
   }
 
-  void add_by_place(const Deviation& base, Kind kind, const std::vector<Difference>& differences) {
+  /// `state` is null for shared items.
+  void add_by_place(const Deviation& base, Kind kind, const std::vector<Difference>& differences,
+                    const Input& input, const InputState* state) {
     std::map<EffectPlace, std::vector<Difference>> places;
     for (const auto& each : differences) places[each.place].push_back(each);
     for (auto& [place, own] : places) {
       auto open = not_accepted(own, base.input, plan_.accepted, base.is_acknowledged);
-      open.empty() ? add(base, Kind::other_outcome, own) : add(base, kind, std::move(open));
+      if (open.empty()) {
+        add(base, Kind::other_outcome, own);
+      } else if (kind <= Kind::duplicated && are_counts(open, input)) {
+        add(base, Kind::miscounted, std::move(open));
+      } else {
+        const bool is_history = state != nullptr && are_history_rows(open, *state);
+        add(base, is_history ? Kind::further_row : kind, std::move(open));
+      }
     }
+  }
+
+  /// A dead letter explains whatever its input lacks.
+  void add_outcome(const InputState& state, const Deviation& base, Kind kind,
+                   std::vector<Difference> differences) {
+    auto letter = kind == Kind::stuck ? std::nullopt : as_dead_letter(state);
+    if (!letter) return add(base, kind, std::move(differences));
+    const bool is_accepted =
+        not_accepted({letter->front()}, base.input, plan_.accepted, base.is_acknowledged).empty();
+    add(base, is_accepted ? Kind::other_outcome : Kind::dead_letter, *std::move(letter));
   }
 
   void conclude(const InputState& state) {
@@ -93,7 +113,7 @@ class Comparison {
                    .number = state.sent->number,
                    .marker = marker_of(state.sent->number),
                    .is_acknowledged = state.sent->is_acknowledged};
-    add_by_place(base, Kind::duplicated, state.duplicates);
+    add_by_place(base, Kind::duplicated, state.duplicates, *state.input, &state);
     add(base, Kind::repeated, state.repeats);
     // A request that failed may leave nothing.
     if (!base.is_acknowledged && !state.has_begun && !state.is_diverted()) return;
@@ -103,7 +123,7 @@ class Comparison {
     add_evidence(state.prepared, base);
     auto open = not_accepted(state.outcome, base.input, plan_.accepted, base.is_acknowledged);
     if (std::ranges::any_of(open, &Difference::is_lack))
-      return add(base, kind_of_lack(state, base), state.outcome);
+      return add_outcome(state, base, kind_of_lack(state, base), state.outcome);
     // Unless the plan is strict, a new place may be one that the code got after its effects were learnt.
     std::erase_if(open, [&](const Difference& each) {
       return each.reason == Reason::new_place &&
@@ -116,7 +136,7 @@ class Comparison {
     auto kind = Kind::new_outcome;
     if (has_failed && base.is_acknowledged) kind = Kind::lost;
     if (has_failed && (!state.present.empty() || !state.moved.empty())) kind = Kind::half_done;
-    if (!open.empty()) return add(base, kind, std::move(open));
+    if (!open.empty()) return add_outcome(state, base, kind, std::move(open));
     if (plan_.is_strict || state.has_lack()) add(base, Kind::other_outcome, state.outcome);
   }
 
@@ -138,10 +158,10 @@ class Comparison {
     auto kind = shared.kind;
     if (shared.difference.reason == Reason::too_low) {
       for (const auto& state : states_) add_evidence(state.items, base);
-      base.was_redelivered = false;  // which input lacks it is not known
+      base.deliveries = 0;  // which input lacks it is not known
       if (!base.backlog.program.empty()) kind = Kind::stuck;
     }
-    add_by_place(base, kind, {shared.difference});
+    add_by_place(base, kind, {shared.difference}, *shared.input, nullptr);
   }
 
   const EffectsPlan& plan_;

@@ -7,6 +7,8 @@
 #include <tuple>
 #include <utility>
 
+#include "sim/base/text.h"
+
 namespace logquake::scenario::effects {
 namespace {
 
@@ -100,6 +102,32 @@ std::optional<SharedDifference> compare_counter(const Effect& counter, double ch
       kind};
 }
 
+/// Whether the number is a cursor, which has jumped over a gap in the serial ids of the inputs' rows.
+/// A counter that is raised twice takes the gap's value on its way.
+bool copies_serial_id(const Effect& counter, const Ownership& ownership,
+                      const std::vector<InputState>& states) {
+  std::set<double> values;
+  for (const auto* item : ownership.unowned()) {
+    if (item->place != counter.place || item->key != counter.key) continue;
+    for (const auto& version : item->versions)
+      values.insert(parse_number<double>(value_in(version.fields, counter.field)).value_or(0));
+  }
+  if (counter.by != 1 || values.empty() ||
+      *values.rbegin() - *values.begin() < static_cast<double>(values.size()))
+    return false;
+  std::map<std::pair<EffectPlace, std::string>, std::set<double>> columns;
+  for (const auto& state : states) {
+    for (const auto* item : state.items) {
+      for (const auto& [field, value] : item->versions.front().fields) {
+        if (const auto id = parse_number<double>(value)) columns[{item->place, field}].insert(*id);
+      }
+    }
+  }
+  values.erase(values.begin());
+  return std::ranges::any_of(
+      columns, [&values](const auto& ids) { return std::ranges::includes(ids.second, values); });
+}
+
 class Background {
  public:
   Background(const Input& input, Duration first_input) : input_(input), first_input_(first_input) {}
@@ -171,7 +199,8 @@ std::vector<SharedDifference> compare_counters(const EffectsPlan& plan, const Ow
   for (const auto& input : plan.inputs) {
     for (const auto& effect : input.effects) {
       if (!effect.is_counter() || !effect.is_checked() ||
-          !seen.emplace(effect.place, effect.key, effect.field).second)
+          !seen.emplace(effect.place, effect.key, effect.field).second ||
+          copies_serial_id(effect, ownership, states))
         continue;
       if (const auto one = compare_counter(effect, ownership.change_of(effect),
                                            !plan.malformed_topic.empty(), states))

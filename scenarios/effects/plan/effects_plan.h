@@ -80,6 +80,7 @@ struct EffectsPlan {
   std::vector<Input> inputs{};
   std::vector<std::string> consumers{};  // "worker:orders": inputs wait until these fetch
   Duration every = 1s;
+  Duration third_after{};         // not zero: it replaces the interval after the second round
   std::int64_t rounds = 0;        // zero: until the faults heal
   std::string malformed_topic{};  // gets a record that cannot be parsed, after the first round
   std::vector<Acceptance> accepted{};

@@ -27,9 +27,9 @@ const std::vector<std::string>& prepared_names() {
 
 const std::vector<std::string>& reason_names() {
   static const std::vector<std::string> names{
-      "missing",       "gone",        "too few",    "unfinished", "too many",
-      "applied twice", "other value", "extra item", "new place",  "left over",
-      "unowned",       "changed",     "too low",    "too high",   "acknowledged"};
+      "missing",     "gone",       "too few",      "unfinished", "too many", "applied twice",
+      "other value", "extra item", "new place",    "left over",  "unowned",  "changed",
+      "too low",     "too high",   "acknowledged", "dead letter"};
   return names;
 }
 
@@ -311,6 +311,7 @@ EffectsPlan read_effects_plan(TableReader& table) {
   for (auto& each : table.tables("input")) plan.inputs.push_back(read_input(each));
   plan.consumers = table.texts("consumers");
   plan.every = table.duration("every", plan.every, 1ms);
+  plan.third_after = table.duration("third_after", 0s, 0s);
   plan.rounds = table.integer("rounds", 0, 0, 900);
   plan.malformed_topic = table.text("malformed_topic");
   for (auto& each : table.tables("accept")) plan.accepted.push_back(read_acceptance(each));
@@ -350,6 +351,7 @@ Value to_value(const EffectsPlan& plan) {
   Value table;
   if (!plan.consumers.empty()) table.set("consumers", text_list(plan.consumers));
   put(table, "every", logquake::to_text(plan.every));
+  if (plan.third_after > 0s) put(table, "third_after", logquake::to_text(plan.third_after));
   if (plan.rounds > 0) table.set("rounds", Value::of_integer(plan.rounds));
   put(table, "malformed_topic", plan.malformed_topic);
   if (plan.is_strict) table.set("strict", Value::of_boolean(true));

@@ -42,6 +42,7 @@ struct ProgramStart {
   std::vector<std::string> files{};
   std::vector<Error> errors{};
   std::vector<Duration> failed_exits{};
+  std::map<std::string, std::vector<Duration>> missed_hosts{};  // when it has called each in vain
   std::string last_line{};
   PrintedError last_error{};
   std::map<std::uint16_t, std::string> openapi{};  // by port
@@ -53,7 +54,7 @@ struct ProgramStart {
       logins{};  // of a Redis server: the passwords that it got, by user
   LOGQUAKE_FIELDS(ports, consumed, fetched, produced, obstacles, breakdown, files, errors,
                   failed_exits, last_line, openapi, session_timeout, has_finished, logins, sends,
-                  lines, last_error, http_ports);
+                  lines, last_error, http_ports, missed_hosts);
 
   /// A debugger's or a JMX port takes no request. If no port has answered, each may be the right one.
   const std::vector<std::uint16_t>& request_ports() const {

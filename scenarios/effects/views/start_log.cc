@@ -61,6 +61,9 @@ void note_start(const sim::TraceEvent& event, Duration at, const ProgramPlan& pl
     add_once(program.produced, produce->partition.topic);
   } else if (const auto* unsupported = event.as<ProgramUnsupported>()) {
     if (!plan.tolerates(unsupported->obstacle)) add_once(program.obstacles, unsupported->obstacle);
+  } else if (const auto* missed = event.as<HostMissed>()) {
+    constexpr std::size_t most = 500;
+    if (auto& times = program.missed_hosts[missed->host]; times.size() < most) times.push_back(at);
   } else if (const auto* failed = event.as<ProgramFailed>()) {
     if (failed->cause == ProgramFailed::Cause::obstacle)
       break_down(Kind::obstacle, failed->line_for(event.node_name));

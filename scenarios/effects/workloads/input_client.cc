@@ -64,7 +64,9 @@ void InputClient::run() {
        ++round) {
     if (std::ssize(observation.sent) + std::ssize(plan.inputs) > most_inputs - kept_for_healing)
       break;
-    send_round(plan.is_varied && round % 5 == 0);
+    const bool hurries = round == 2 && plan.third_after > 0s;
+    send_round(hurries || (plan.is_varied && round % 5 == 0));
+    if (hurries) node_.sleep_for(plan.third_after);
     if (plan.race) break;
     if (round > 1 || plan.malformed_topic.empty()) continue;
     send({.sample = {.topic = plan.malformed_topic, .body = "{\"malformed"}}, -1);

@@ -91,8 +91,9 @@ class EffectsChecker : public Checker {
 
 ledger::Outcome outcome_of(const Deviation& deviation, bool has_settled) {
   using enum ledger::Column;
-  constexpr std::array columns{lost,  stale,   duplicated, pending,   stale,
-                               stale, pending, removed,    duplicated};  // by Deviation::Kind
+  constexpr std::array columns{
+      lost,    stale,      duplicated, pending, stale,   stale,
+      removed, duplicated, stale,      pending, removed, duplicated};  // by Deviation::Kind
   const auto column = columns.at(static_cast<std::size_t>(deviation.kind));
   const auto text = report::state_text(deviation);
   if (!has_settled && column != duplicated) return ledger::pending(text);
@@ -107,7 +108,8 @@ bool may_heal(const Deviation& deviation) {
   if (deviation.kind == race) return !deviation.has(Difference::Reason::too_many);
   if (deviation.kind == other_outcome)
     return std::ranges::any_of(deviation.differences, &Difference::is_lack);
-  return deviation.kind != duplicated && deviation.kind != repeated;
+  return deviation.kind != duplicated && deviation.kind != further_row &&
+         deviation.kind != repeated;
 }
 
 class EffectsWorld : public World {

@@ -37,6 +37,15 @@ struct TopicRequested {
   }
 };
 
+/// Unlike ProgramUnsupported, it is recorded each time.
+struct HostMissed {
+  static constexpr std::string_view kind = "program.host-missed";
+  static constexpr sim::Level level = sim::Level::trace;
+  std::string host{};
+  LOGQUAKE_FIELDS(host);
+  std::string sentence() const { return format("calls {}, which the scenario lacks", host); }
+};
+
 /// The servers that the test client has yet to set up. A program with one in its `after` waits.
 inline std::shared_ptr<std::set<std::string>> servers_in_setup(sim::Simulation& simulation) {
   struct Link {

@@ -191,6 +191,8 @@ void RunningProgram::connect(const ProgramFrame& frame) {
 
 // A program that catches the error may drop a record, and would be blamed for our limit.
 void RunningProgram::unsupported(const ProgramObstacle& obstacle) {
+  if (obstacle.kind == ProgramObstacle::Kind::host)
+    record_start_up(node_, HostMissed{obstacle.host});
   const auto what = obstacle.text();
   if (!reported_.insert(what).second) return;
   node_.record(ProgramUnsupported{program_.name, what, obstacle});
