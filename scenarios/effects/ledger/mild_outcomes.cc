@@ -78,7 +78,8 @@ bool are_counts(const std::vector<Difference>& differences, const Input& input) 
     return each.is_own() && each.is_checked() && each.prepared == Effect::Prepared::no &&
            each.place != differences.front().place;
   };
-  return std::ranges::all_of(differences, is_count) &&
+  // A count in a topic is the service's output.
+  return !is_topic(differences.front().place) && std::ranges::all_of(differences, is_count) &&
          std::ranges::any_of(input.effects, is_elsewhere);
 }
 
