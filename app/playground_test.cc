@@ -190,6 +190,13 @@ TEST_F(Play, AFilmChangesNoLessonAndMarksWhatItsLedgerCounts) {
   EXPECT_GT(all_lost, 0);
 }
 
+TEST_F(Play, ASolutionMayRemoveANotice) {
+  const auto solved = call(
+      "lesson_run", {{"name", "37"}, {"set", {"connector.0.json/heartbeat.interval.ms=5000"}}});
+
+  EXPECT_FALSE(solved.contains("error")) << solved["error"];
+}
+
 TEST_F(Play, AJdbcTutorialWorksOnTheEmptyPlatform) {
   const auto post = [this](const std::string& name, const std::string& password,
                            const std::string& rest) {

@@ -5,12 +5,22 @@
 #include <set>
 #include <utility>
 
+#include "harness/scenario/covers_table.h"
 #include "harness/shrink/document_path.h"
 #include "sim/base/describe.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
 namespace {
+
+/// Reading a scenario adds them, so a fix may add or remove some.
+Value without_notices(Value document) {
+  if (auto* covers = document.find(covers_key)) {
+    covers->remove("notices");
+    if (covers->entries().empty()) document.remove(covers_key);
+  }
+  return document;
+}
 
 /// As Value's `assign` reads them: a name, then "=", ":" or a blank, then the value.
 std::vector<PropertyLine> properties_in(std::string_view text) {
@@ -150,7 +160,7 @@ std::optional<PropertyLine> find_property(std::string_view text, std::string_vie
 
 Repair repair_of(const Value& lesson, const Value& changed,
                  const std::vector<std::string>& may_change) {
-  RepairReader reader(lesson, changed);
+  RepairReader reader(without_notices(lesson), without_notices(changed));
   for (const auto& path : may_change) reader.allow(path);
   return std::move(reader).finish();
 }

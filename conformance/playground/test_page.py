@@ -8,7 +8,7 @@ import urllib.request
 
 import pytest
 from playground import ROOT, Page, browser
-from selenium.webdriver import ActionChains, Keys
+from selenium.webdriver import Keys
 
 BROKERS = {"broker-1", "broker-2", "broker-3"}
 
@@ -32,7 +32,7 @@ def rewind_to_start(page: Page) -> None:
 
 
 def enter(page: Page, line: str) -> None:
-    page.type("#command", line + "\n")
+    page.type("#command", line + Keys.ENTER)
 
 
 def test_acks_1_loses_a_record_and_acks_all_does_not(page: Page) -> None:
@@ -293,11 +293,11 @@ def test_the_progress_and_a_link_of_release_0_6_0_open(page: Page, address: str)
 
 
 def test_the_keyboard_is_enough(page: Page) -> None:
-    def tab_to(selector: str) -> None:
+    def tab_to(selector: str, keys: str = Keys.TAB) -> None:
         for _ in range(200):
             if page.run("return document.activeElement.matches(arguments[0])", selector):
                 return
-            ActionChains(page.driver).send_keys(Keys.TAB).perform()
+            page.driver.switch_to.active_element.send_keys(keys)
         raise AssertionError(f"Tab does not reach {selector}")
 
     page.play_for(2)
@@ -306,7 +306,7 @@ def test_the_keyboard_is_enough(page: Page) -> None:
         page.press(Keys.ENTER)
     page.wait_for(".ring .down", "broker-2.*killed")
     page.wait_for(".link.cut")
-    tab_to("#time")
+    tab_to("#time", Keys.SHIFT + Keys.TAB)
     page.press(Keys.HOME)
     assert not page.texts(".ring .down, .link.cut")
 
