@@ -68,12 +68,16 @@ std::vector<std::string> HandlerLog::source_lines(const report::RunReport& repor
     if (all.size() >= most) break;
   }
   if (!all.empty() || source_lines_.empty()) return all;
+  // No handler was interrupted: show its lines before the violation, or else before a server failed.
   const auto& violations = report.violations;
-  const auto last = violations.empty() || violations.front().facts.empty()
-                        ? source_lines_.back().id
-                        : std::ranges::max(violations.front().facts);
+  auto last = violations.empty() || violations.front().facts.empty()
+                  ? source_lines_.back().id
+                  : std::ranges::max(violations.front().facts);
+  if (last < source_lines_.front().id)
+    last = interruptions_.empty() ? source_lines_.back().id : interruptions_.back().id;
+  last = std::max(last, source_lines_.front().id);
   const auto after = std::ranges::upper_bound(source_lines_, last, {}, &Entry::id);
-  return after == source_lines_.begin() ? all : lines_before(last, (after - 1)->node);
+  return lines_before(last, (after - 1)->node);
 }
 
 std::vector<std::string> HandlerLog::output() const {

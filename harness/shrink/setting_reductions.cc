@@ -121,14 +121,21 @@ void drop_elements(const Scenario& scenario, std::string_view list, Aspect aspec
   }
 }
 
+/// Whether a function of the test's own runs in the scenario.
+bool names_handler(const Value& value) {
+  return value.find("handler") != nullptr || std::ranges::any_of(value.elements(), names_handler) ||
+         std::ranges::any_of(value.entries(), names_handler, &Value::Entry::value);
+}
+
 bool is_of_load(const Shrinkable& what) { return what.path.starts_with("workload."); }
 
 void shrink_values(const Scenario& scenario, Aspect aspect, std::vector<Reduction>& found,
                    bool of_premise = false) {
   for (const auto& what : scenario.kit->shrinkable()) {
     if (is_of_load(what) != (aspect == Aspect::load) || what.is_premise != of_premise) continue;
-    // The scenario does not say which topics, tables and servers a program needs.
-    if (aspect == Aspect::nodes && what.way == Way::absent && has_programs(scenario.document))
+    // The scenario does not say which topics, tables and servers a program or a handler needs.
+    if (aspect == Aspect::nodes && what.way == Way::absent &&
+        (has_programs(scenario.document) || names_handler(scenario.document)))
       continue;
     for (const auto& path : paths_like(scenario.document, what.path))
       shrink_value(scenario, what, path, aspect, found);

@@ -4,6 +4,7 @@
 #include <rapidcheck/gtest.h>
 
 #include "harness/run/runner.h"
+#include "harness/shrink/reduction.h"
 #include "logquake/platform.h"
 #include "logquake/test.h"
 
@@ -62,6 +63,16 @@ TEST(HandlerMistakes, MarkerInItsOwnTransaction) {
   expect_found(Bug::own_transaction, "never reached");
 }
 TEST(HandlerMistakes, SendOutsideItsTransaction) { expect_found(Bug::plain_send, "never reached"); }
+
+/// Without it, the records never reach the table either.
+TEST(HandlerMistakes, ShrinkingKeepsTheHandler) {
+  const auto catalog =
+      scenario::catalog_with({.handlers = {{"billing", billing(Bug::none, false)}}});
+  const auto reductions = scenario::reductions_of(scenario::open_scenario(example(), catalog));
+
+  EXPECT_FALSE(reductions.empty());
+  for (const auto& each : reductions) EXPECT_NE(each.subject, "service.0") << each.sentence;
+}
 
 /// Both handlers die in the acknowledgement of their third record, and no `leads-to` is checked.
 TEST(HandlerMistakes, AnAcknowledgementIsTheEndOfTheWorkOnlyIfNothingFollowsIt) {
