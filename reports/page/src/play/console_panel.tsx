@@ -61,7 +61,7 @@ export function ConsolePanel({ session, examples }: { session: Session; examples
     if (steps.length > 0 && !clock.playing.value) void clock.play(); // a command takes time
   };
   const on_key = (event: KeyboardEvent) => {
-    const { typed, history } = state;
+    const { typed, history } = terminal.value; // Keys may come faster than renders.
     if (event.isComposing) return; // Enter ends a Korean syllable
     if (event.key === "Enter" && !event.shiftKey && !is_incomplete(typed, state)) void submit(typed);
     else if (event.key === "c" && event.ctrlKey && !typed) change({ mode: "shell" });
