@@ -190,6 +190,32 @@ TEST_F(Play, AFilmChangesNoLessonAndMarksWhatItsLedgerCounts) {
   EXPECT_GT(all_lost, 0);
 }
 
+TEST_F(Play, OnlyACorrectedConnectorsFailureIsExplained) {
+  for (const bool is_corrected : {true, false}) {
+    const auto configure = [this](std::string_view password) {
+      shell(format(
+          R"(curl -X PUT localhost:8083/connectors/sink/config -H "Content-Type: application/json" -d '{{)"
+          R"("connector.class":"io.confluent.connect.jdbc.JdbcSinkConnector","auto.create":"true","topics":"my_users",)"
+          R"("connection.url":"jdbc:mysql://localhost:3306/test","connection.user":"root","connection.password":"{}"}}')",
+          password));
+    };
+    start(preset("empty"));
+    sql("create table users(id int auto_increment primary key); insert into users values (1)");
+    shell(
+        R"(curl -X PUT localhost:8083/connectors/source/config -H "Content-Type: application/json" -d '{)"
+        R"("connector.class":"io.confluent.connect.jdbc.JdbcSourceConnector","mode":"incrementing","topic.prefix":"my_",)"
+        R"("incrementing.column.name":"id","table.whitelist":"users","connection.url":"jdbc:mysql://localhost:3306/test",)"
+        R"("connection.user":"root","connection.password":"test1357"}')");
+    configure("wrong");
+    work(40s);
+    configure(is_corrected ? "test1357" : "wrong");
+    work(10s);
+    call("finish");
+
+    EXPECT_EQ(call("verdict")["name"], is_corrected ? "passed" : "unknown");
+  }
+}
+
 TEST_F(Play, ASolutionMayRemoveANotice) {
   const auto solved = call(
       "lesson_run", {{"name", "37"}, {"set", {"connector.0.json/heartbeat.interval.ms=5000"}}});

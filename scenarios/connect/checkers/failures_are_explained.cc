@@ -47,9 +47,10 @@ class FailuresAreExplained : public SelectiveChecker {
         outdated_starts_.insert(task->reason);
       const auto who = Phrase("task {}-{}", task->connector, task->task);
       tasks_[who] = {task->connector, task->task};
-      fail(who, task->reason, event);
+      fail(who, task->connector, task->reason, event);
     } else if (const auto* connector = event.as<connect::ConnectorFailed>()) {
-      fail(Phrase("connector {}", connector->connector), connector->reason, event);
+      fail(Phrase("connector {}", connector->connector), connector->connector, connector->reason,
+           event);
     } else if (const auto* running = event.as<connect::TaskStarted>()) {
       recover(Phrase("task {}-{}", running->connector, running->task));
     } else if (const auto* started = event.as<connect::ConnectorStarted>()) {
@@ -57,6 +58,9 @@ class FailuresAreExplained : public SelectiveChecker {
     } else if (const auto* removed = event.as<connect::ConnectorRemoved>()) {
       recover(Phrase("connector {}", removed->connector));
       find_tasks(removed->connector, event.at);
+      configs_[removed->connector].clear();
+    } else if (const auto* configured = event.as<connect::ConnectorConfigured>()) {
+      configs_[configured->connector] = configured->config;
     } else if (const auto* committed = event.as<connect::TasksCommitted>()) {
       if (committed->inconsistent) {
         without_tasks_.try_emplace(committed->connector, Stall{event.at, event.id});
@@ -105,6 +109,17 @@ class FailuresAreExplained : public SelectiveChecker {
                          "",
                          {},
                          Phrase("new task configurations during a task's start")});
+      } else if (const auto& config = configs_[times.connector];
+                 times.is_unexplained && config != times.config && (config.empty() || !is_now)) {
+        findings.breach(
+            {"C-TSK-1",
+             Harm::outage,
+             Phrase("{} FAILED: {}", who, reason),
+             {},
+             times.count,
+             {times.fact},
+             "task failure"},
+            {&excuses::failed_task, "", {}, Phrase("a configuration that was later corrected")});
       } else if (times.is_unexplained) {
         findings.doubt(report::DoubtKind::unexplained,
                        Phrase("{} FAILED at {}{}, before any fault was injected: {}", who,
@@ -189,6 +204,8 @@ class FailuresAreExplained : public SelectiveChecker {
     bool is_unexplained = false;
     sim::EventId fact;
     sim::EventId last_fact;
+    std::string connector{};
+    std::map<std::string, std::string> config{};  // at the last failure
   };
 
   void on_postgres_fact(const sim::TraceEvent& event) {
@@ -230,13 +247,16 @@ class FailuresAreExplained : public SelectiveChecker {
     return {};
   }
 
-  void fail(const Phrase& who, const std::string& reason, const sim::TraceEvent& event) {
+  void fail(const Phrase& who, const std::string& connector, const std::string& reason,
+            const sim::TraceEvent& event) {
     auto& times = failures_[{who, reason}];
     if (times.count++ == 0) {
       times.first = event.at;
       times.fact = event.id;
       times.is_unexplained = !has_struck_;
     }
+    times.connector = connector;
+    times.config = configs_[connector];
     times.last = event.at;
     times.last_fact = event.id;
     failed_[who] = reason;
@@ -254,7 +274,8 @@ class FailuresAreExplained : public SelectiveChecker {
   std::map<std::string, std::int32_t> task_counts_;
   std::set<std::pair<sim::NodeId, std::string>> configured_;  // workers and connectors
   std::set<std::string> reconfigured_;
-  std::set<std::string> outdated_starts_;  // reasons of failures
+  std::map<std::string, std::map<std::string, std::string>> configs_;  // empty after a removal
+  std::set<std::string> outdated_starts_;                              // reasons of failures
 
   bool has_struck_ = false;
   Instant healed_{};
