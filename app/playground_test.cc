@@ -212,7 +212,7 @@ TEST_F(Play, OnlyACorrectedConnectorsFailureIsExplained) {
     work(10s);
     call("finish");
 
-    EXPECT_EQ(call("verdict")["name"], is_corrected ? "passed" : "unknown");
+    EXPECT_EQ(call("verdict")["name"], is_corrected ? "passed" : "violated");
   }
 }
 
