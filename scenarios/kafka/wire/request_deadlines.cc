@@ -47,7 +47,8 @@ Deadlines group_deadlines(const sim::Payload& request, Duration consumer_session
 
 Deadlines transaction_deadline(Change change, const std::optional<std::string>& id,
                                Duration timeout = {}) {
-  return id ? Deadlines{{change, "transaction " + *id, "", timeout}} : Deadlines();
+  if (!id) return {};
+  return {{change, "transaction " + *id, "", timeout}};
 }
 
 }  // namespace
