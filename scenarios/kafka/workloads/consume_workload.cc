@@ -58,6 +58,16 @@ void work_beside_commits(sim::Node& node, const ConsumeWorkload& workload,
   }
 }
 
+/// A shutdown cancels kafka-go's ReadMessage(). If the call has taken a record and sent its commit,
+/// it returns an error instead of that record.
+void cancel_read(WorkloadConsumer& consumer, sim::Random& random) {
+  if (consumer.model() == nullptr || !random.chance({1, 2})) return;
+  const auto records = consumer.model()->poll(10ms);  // chosen: the round trip of that commit
+  if (!records || records->empty()) return;
+  const auto& taken = records->front();
+  (void)consumer.commit({{taken.partition, {taken.offset + 1, taken.leader_epoch}}});
+}
+
 /// Throws at one in `fails_every` records. A record that comes again succeeds.
 class FailingHandler {
  public:
@@ -246,7 +256,10 @@ sim::Program consume_client(ConsumeWorkload workload, std::shared_ptr<Progress> 
       }
       if (workload.stay > Duration::zero() && !progress->is_stopped && node.now() >= leaves_at) {
         // Some vanish without a word: their sessions have to end.
-        if (!stays.chance({1, 3})) consumer->close();
+        if (!stays.chance({1, 3})) {
+          if (workload.commits_received == Duration::zero()) cancel_read(*consumer, stays);
+          consumer->close();
+        }
         consumer = join();
         leaves_at = node.now() + drawn_stay(workload.stay, stays);
       }
