@@ -290,8 +290,10 @@ bool needs_ids(const RequestEnvelope& request, const TopicIds& ids) {
     return request.api_version >= offsets_by_id && std::ranges::any_of(asked->topics, is_new);
   if (request.api_key == ApiKey::offset_fetch) return request.api_version >= offsets_by_id;
   if (const auto* asked = request.body.as<FetchRequest>()) {
+    // A fetch session outlives its connection, and its later requests need not name any topic.
     return request.api_version >= fetches_by_id &&
-           (std::ranges::any_of(asked->topics, is_new) ||
+           ((asked->session_epoch > 0 && !ids.has_learnt()) ||
+            std::ranges::any_of(asked->topics, is_new) ||
             std::ranges::any_of(asked->forgotten_topics, is_new));
   }
   if (const auto* asked = request.body.as<MetadataRequest>()) return asks_by_id(*asked);

@@ -150,6 +150,19 @@ TEST_F(KafkaDoor, LooksUpTopicIdsAndNamesTheUnknown) {  // K-API-1i
   EXPECT_EQ(response.responses[1].partitions[0].error_code, ErrorCode::unknown_topic_id);
 }
 
+TEST_F(KafkaDoor, NamesTheTopicsOfAFetchSessionThatAnotherConnectionBegan) {
+  const Uuid known{1, 2};
+  const auto frame = frame_of(FetchRequest{.session_id = 5, .session_epoch = 3}, 16);
+
+  hear(frame);
+  answer(MetadataResponse{.topics = {{.name = "orders", .topic_id = known}}});
+  EXPECT_EQ(asked<FetchRequest>(hear(frame)).session_epoch, 3);
+
+  const auto response =
+      told<FetchRequest>(answer(FetchResponse{.responses = {{"orders", {{}}}}}), 16);
+  EXPECT_EQ(response.responses[0].topic_id, known);
+}
+
 TEST_F(KafkaDoor, PutsTheErrorOfALoneMemberAtTheTop) {  // K-API-13
   hear(frame_of(LeaveGroupRequest{.group_id = "g", .member_id = "m"}, 1));
   const auto passage = answer(LeaveGroupResponse{

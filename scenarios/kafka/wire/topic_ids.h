@@ -22,6 +22,7 @@ class TopicIds {
   }
   /// A topic may have been made anew under its name.
   void doubt() { names_.clear(); }
+  bool has_learnt() const { return !ids_.empty(); }
   bool knows(const kafka::Uuid& id) const { return names_.contains(id); }
 
   /// For an unknown id a name that no topic can have, and that tells the id.
