@@ -105,6 +105,7 @@ add_library(logquake_engine_core
   scenario/step.cc
   scenario/swarm.cc
   scenario/thread_reader.cc
+  scenario/tls_table.cc
   document/document_secrets.cc
   inspect/directory_claim.cc
   inspect/stored_files.cc

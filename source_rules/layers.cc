@@ -215,7 +215,8 @@ constexpr auto layers = std::to_array<Layer>({
     {"harness/scenario", "harness/endpoint harness/document reports/* sim sim/base"},
     {"harness/process", "reports/* sim sim/base"},
     {"loader", ""},
-    {"harness/programs", "loader sim sim/base"},
+    {"harness/tls", "harness/endpoint/tls_settings.h sim sim/base"},
+    {"harness/programs", "harness/tls harness/endpoint/tls_settings.h loader sim sim/base"},
     {"harness/account", "harness/scenario reports/* sim sim/base"},
     {"harness/picture", "harness/document harness/scenario reports/* sim sim/base"},
     {"harness/run",
@@ -232,7 +233,7 @@ constexpr auto layers = std::to_array<Layer>({
     {"commands/confirm", "harness/hunt harness/shrink ENGINE"},
     {"harness/steps", "ENGINE"},
     {"commands/play", "commands/advise commands/lesson harness/shrink harness/steps ENGINE"},
-    {"commands/serve", "harness/serve commands/play harness/steps ENGINE"},
+    {"commands/serve", "harness/serve harness/tls commands/play harness/steps ENGINE"},
     {"commands/lesson", "harness/shrink ENGINE"},
     {"harness/linearizability", "ENGINE"},
     {"harness/shrink", "ENGINE"},
@@ -364,7 +365,7 @@ struct Door {
   bool in_tests;
 };
 
-constexpr std::array<Door, 27> doors{{
+constexpr std::array<Door, 28> doors{{
     {"librdkafka/", "conformance/clients/ examples/", false},
     {"boost/asio", "commands/serve/ scenarios/user_programs/workloads/", false},
     {"boost/beast/",
@@ -379,6 +380,7 @@ constexpr std::array<Door, 27> doors{{
     {"archive.h", "harness/programs/image/tar_reader.cc", false},
     {"archive_entry.h", "harness/programs/image/tar_reader.cc", false},
     {"nettle/", "models/security/scram.cc harness/programs/image/sha256.h", false},
+    {"openssl/", "harness/tls/", false},
     {"pg_query.h", "models/postgres/sql/parser.cc", false},
     {"pcre2.h", "sim/base/regex.cc harness/document/patterns.cc", false},
     {"xxhash.h", "sim/base/hash.cc", false},

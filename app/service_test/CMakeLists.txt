@@ -66,6 +66,7 @@ logquake_library(service_test
     started_jar.cc
     test_command.cc
     test_run.cc
+    test_table.cc
     unattacked.cc
     workbench.cc
     workload_samples.cc

@@ -69,7 +69,9 @@ std::string input_question(const Workbench& bench, const Observation& start,
         "$MARKER:\n  --prepare ./create.sh");
   states.emplace_back("Repeat the command with one curl line, one record, or your own script:");
   lines.emplace_back("  --input ./send.sh    # with $MARKER in what it sends");
-  return format("no valid input was found\n{}\n{}", joined(states, "\n"), joined(lines, "\n"));
+  return format(
+      "no valid input was found\n{}\n{}\nOr write it under [test] in {}, as `samples` or `input`.",
+      joined(states, "\n"), joined(lines, "\n"), bench.scenario().asked_for);
 }
 
 }  // namespace logquake::scenario::service_test

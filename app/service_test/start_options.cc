@@ -8,6 +8,7 @@
 #include "app/init/given_command.h"
 #include "app/init/init.h"
 #include "app/service_test/test_run.h"
+#include "app/service_test/test_table.h"
 #include "commands/cli/commands.h"
 #include "harness/document/document.h"
 #include "harness/document/patterns.h"
@@ -63,14 +64,17 @@ Status draft_into(const std::string& path, const std::string& folder, const Sett
   const auto& skipped = draft.programs.skipped;
   if (draft.programs.toml.empty() && !settings.program.empty())
     return bad_option(joined(skipped, "; "));
-  if (draft.programs.toml.empty())
+  const bool has_programs = !draft.programs.toml.empty();
+  if (!replace_file(path,
+                    has_programs ? draft.programs.toml + drafted_test_table() : blank_scenario()))
+    return Error{ErrorCode::io_error, path + ": cannot be written"};
+  if (!has_programs)
     return Error{ErrorCode::not_found,
                  format("{}: found no program that uses Kafka{}{}\nPrograms cannot connect to "
-                        "RabbitMQ or another broker. If yours uses Kafka, add how it starts:\n  "
+                        "RabbitMQ or another broker. If yours uses Kafka, complete {}, or add how "
+                        "it starts:\n  "
                         "-- python3 app.py",
-                        folder, skipped.empty() ? "" : ": ", joined(skipped, "; "))};
-  if (!replace_file(path, draft.programs.toml))
-    return Error{ErrorCode::io_error, path + ": cannot be written"};
+                        folder, skipped.empty() ? "" : ": ", joined(skipped, "; "), path)};
   print_error(format("Drafted {}\n", path));
   return {};
 }
@@ -100,7 +104,8 @@ Result<std::string> scenario_to_test(const Settings& settings, const Catalog& ca
                                     folder + ": expected a project's folder or a scenario file"};
   const auto name = settings.program.empty() ? "programs" : init::name_of_command(settings.program);
   std::string path = (fs::path(folder) / format("logquake-{}.toml", name)).lexically_normal();
-  if (is_there(path)) return path;
+  if (Problems ignored(path); is_there(path) && read_text_file(path, ignored) != blank_scenario())
+    return path;
   if (const auto drafted = draft_into(path, folder, settings, catalog); !drafted)
     return drafted.error();
   return path;

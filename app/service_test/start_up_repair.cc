@@ -7,6 +7,7 @@
 #include "harness/document/document.h"
 #include "harness/document/patterns.h"
 #include "harness/scenario/real_databases.h"
+#include "harness/scenario/tls_table.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
@@ -48,6 +49,7 @@ class StartUpRepair {
           add_host(name, obstacle);
         if (obstacle.kind == ProgramObstacle::Kind::sql)
           use_real_databases(bench_, obstacle.text());
+        if (obstacle.reason == ProgramObstacle::Reason::tls) add_tls();
       }
       for (const auto& error : program.errors) {
         if (!error.server.empty()) repair_database(error.server, error.text);
@@ -80,6 +82,12 @@ class StartUpRepair {
   std::string free_name(std::string name) const {
     while (has("program", name) || has("stub", name)) name += "-server";
     return name;
+  }
+
+  void add_tls() {
+    if (bench_.document().find(tls_key) != nullptr) return;
+    additions_.set(tls_key, Value::of_table());
+    say("TLS, with a test CA");
   }
 
   void add_topic(const std::string& topic) {
@@ -115,7 +123,7 @@ class StartUpRepair {
     const auto port = std::to_string(obstacle.port);
     const auto address = format("{}:{}", host.starts_with("127.") ? "localhost" : host, port);
     if (host.starts_with("127.")) host = address;
-    const auto node = node_for(program, address, port);
+    const auto node = is_optional_at_start(obstacle) ? "" : node_for(program, address, port);
     if (node.empty()) {
       // Telemetry is no part of delivery, so its calls may simply fail.
       if (has_match(address, telemetry) || is_optional_at_start(obstacle))
@@ -145,8 +153,9 @@ class StartUpRepair {
       named_table(additions_, "stub", "smtp-stub").set("protocol", Value::of_text("smtp"));
       return "smtp-stub-1";
     }
-    // TLS, AMQP, Cassandra and ZooKeeper are no plain HTTP.
-    if (has_match(address, telemetry) || has_match(port, "^(465|443|5672|9042|2181)$")) return {};
+    // SMTPS, AMQP, Cassandra and ZooKeeper are no HTTP.
+    if (has_match(address, telemetry) || has_match(port, "^(465|5672|9042|2181)$")) return {};
+    if (port == "443") add_tls();
     const auto word = captured(address, R"(^(?!localhost)(?:api\.|www\.)?([a-z][a-z\d]{0,20}))");
     auto name = (word.empty() ? "port" + port : word) + "-stub";
     named_table(additions_, "stub", name).set("idempotency_key", Value::of_text("Idempotency-Key"));

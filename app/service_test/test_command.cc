@@ -14,6 +14,7 @@
 #include "app/service_test/start_up.h"
 #include "app/service_test/start_up_repair.h"
 #include "app/service_test/test_run.h"
+#include "app/service_test/test_table.h"
 #include "commands/cli/arguments.h"
 #include "commands/cli/commands.h"
 #include "harness/document/document.h"
@@ -91,9 +92,8 @@ std::optional<Scenario> load_for_test(const std::string& path, const Settings& s
   return scenario;
 }
 
-/// Adds what the effects file, the last test and the flags have for the programs. False after
-/// printing why not. Sets `learn` if the flags change where the known effects take place.
-bool add_known_needs(const std::string& effects_file, Settings& settings, Workbench& bench) {
+/// Adds what the effects file and the last test have for the programs. False after printing why not.
+bool add_known_needs(const std::string& effects_file, Workbench& bench) {
   Problems problems(bench.scenario().asked_for);
   auto file = is_there(effects_file) ? effects::read_effects_file(effects_file, problems)
                                      : effects::EffectsFile();
@@ -103,6 +103,11 @@ bool add_known_needs(const std::string& effects_file, Settings& settings, Workbe
   }
   bench.file = std::move(*file);
   restore_repairs(effects_file, bench);
+  return true;
+}
+
+/// False after printing why not. Sets `learn` if they change where the known effects take place.
+bool add_stand_ins(Settings& settings, Workbench& bench) {
   const auto known = bench.file.additions;
   auto added = settings.replaces_h2 ? replace_h2(bench) : Status();
   for (const auto& peer : settings.peers) added = added ? add_peer(peer, bench) : added;
@@ -127,11 +132,9 @@ int test_services(const Settings& settings, const Catalog& catalog) {
   const auto seeds = arguments->seeds.value_or(SeedRange{1, 3});
   if (!only_learns && seeds.last.value_or(seeds.first) - seeds.first >= 1000)
     return bad_input("test: --seeds: expected at most 1,000 seeds; `hunt` runs more");
-  std::vector<Sample> samples;
   for (const auto& text : settings.samples) {
-    const auto read = samples_in_argument(text);
-    if (!read) return bad_input("test: " + read.error().message);
-    samples.insert(samples.end(), read->begin(), read->end());
+    if (const auto read = samples_in_argument({text}); !read)
+      return bad_input("test: " + read.error().message);
   }
   const auto path = scenario_to_test(settings, catalog);
   if (!path) return bad_input("test: " + path.error().message);
@@ -159,7 +162,9 @@ int test_services(const Settings& settings, const Catalog& catalog) {
   auto effective = settings;
   // The commands that a finding prints must name the scenario of `-- COMMAND`.
   if (!settings.program.empty()) effective.subject = *path;
-  if (!add_known_needs(effects_file, effective, bench)) return exit_bad_input;
+  if (!add_known_needs(effects_file, bench)) return exit_bad_input;
+  const auto samples = merge_test_table(*scenario, bench.file, effective);
+  if (!add_stand_ins(effective, bench)) return exit_bad_input;
   use_real_databases(bench, refused_sql);
   if (!AllowPrograms::is_active()) {
     // The effects file may add programs, which the user must see too.

@@ -64,6 +64,9 @@ void make_paths_relative(Value& document, const fs::path& project, const fs::pat
       *path = Value::of_text(fs::path(path->text()).lexically_relative(folder));
   };
   change(document.find("effects")->find("directory"));
+  if (auto* tls = document.find("tls")) {
+    for (const auto* key : {"certificate", "key", "ca"}) change(tls->find(key));
+  }
   for (auto& program : document.find("program")->elements()) {
     change(program.find("directory"));
     change(program.find("image"));
@@ -99,21 +102,20 @@ void add_commands(const FindingList::Entry& entry, std::size_t number, const Wor
 }
 
 /// With a command that may hand values on, $NAME in a sample is one of those.
-Result<GivenInputs> given_inputs(const Workbench& bench, const std::vector<Sample>& samples,
+Result<GivenInputs> given_inputs(const Workbench& bench, const std::vector<SampleText>& samples,
                                  const Settings& settings) {
-  GivenInputs given{samples, settings.input, settings.prepare, settings.seed_data};
+  GivenInputs given{{}, settings.input, settings.prepare, settings.seed_data};
   for (const auto& [flag, command] : {std::pair("input", given.input),
                                       {"prepare", given.prepare},
                                       {"seed-data", given.seed_data}}) {
     if (!command.empty() && !config::has_match(command, R"(\S)"))
       return Error{ErrorCode::invalid_argument, format("--{}: expected a shell command", flag)};
   }
-  if (given.prepare.empty() && given.seed_data.empty() &&
-      std::ranges::none_of(bench.file.plan.inputs, is_seed))
-    return given;
-  given.samples.clear();
-  for (const auto& text : settings.samples) {
-    const auto read = samples_in_argument(text, UnknownVariables::are_handed_on);
+  const bool hands_on = !given.prepare.empty() || !given.seed_data.empty() ||
+                        std::ranges::any_of(bench.file.plan.inputs, is_seed);
+  for (const auto& text : samples) {
+    const auto read = samples_in_argument(
+        text, hands_on ? UnknownVariables::are_handed_on : UnknownVariables::are_invented);
     if (!read) return read.error();
     given.samples.insert(given.samples.end(), read->begin(), read->end());
   }
@@ -155,7 +157,7 @@ bool is_there(const fs::path& path) {
   return fs::exists(fs::symlink_status(path, ignored));
 }
 
-int test_with(Workbench& bench, TestResult result, const std::vector<Sample>& samples,
+int test_with(Workbench& bench, TestResult result, const std::vector<SampleText>& samples,
               SeedRange seeds, const Settings& settings) {
   const bool only_learns = settings.command != "test";
   const auto given = given_inputs(bench, samples, settings);

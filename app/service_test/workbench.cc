@@ -53,7 +53,7 @@ Workbench::Workbench(const Scenario& scenario, WorkerPool::Options pool)
   // Waiting for the snapshots' processes makes their CPU time count, as in `time logquake test`.
   pool_.keep_workers([this] { hosts_ = nullptr; });
   for (const auto* key :
-       {"workload", "fault", "faults", "expect", "swarm", "healing", "settle", "probes"})
+       {"workload", "fault", "faults", "expect", "swarm", "healing", "settle", "probes", "test"})
     base_.remove(key);
   // The effects judge lost data here, because the user may have accepted an outcome.
   base_ = without_bans(std::move(base_));

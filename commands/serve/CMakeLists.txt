@@ -11,6 +11,7 @@ add_library(logquake_gateway
   tab_process.cc
   port_wishes.cc
   served_platform.cc
+  served_tls.cc
   stop_signals.cc)
 logquake_embeds(live_page.cc LOGQUAKE_LIVE_PAGE ${PROJECT_SOURCE_DIR}/reports/page/play.html)
 logquake_embeds(live_page.cc LOGQUAKE_LIVE_SCRIPT ${PROJECT_SOURCE_DIR}/reports/page/play.js)
@@ -20,7 +21,7 @@ set_target_properties(logquake_gateway PROPERTIES EXPORT_NAME gateway)
 logquake_public_headers(logquake_gateway)
 target_link_libraries(logquake_gateway
   PUBLIC logquake::engine logquake::play logquake::steps
-  PRIVATE nlohmann_json::nlohmann_json logquake::warnings)
+  PRIVATE logquake::tls nlohmann_json::nlohmann_json logquake::warnings)
 
 # With sockets it is tested by real clients: conformance/clients.
 logquake_test(hunt

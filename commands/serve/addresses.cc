@@ -2,6 +2,7 @@
 
 #include <unistd.h>
 
+#include <filesystem>
 #include <nlohmann/json.hpp>
 #include <utility>
 
@@ -31,11 +32,12 @@ nlohmann::ordered_json by_protocol(const Addresses& addresses) {
   }
   all["control"] = "http://" + addresses.at(addresses.control_port);
   all["session"] = addresses.session;
+  for (const auto& [key, path] : addresses.tls_files) all[key] = path;
   return all;
 }
 
 std::string with_value(std::string text, std::string_view name, const std::string& value) {
-  if (const auto at = text.find(name); at != std::string::npos)
+  for (auto at = text.find(name); at != std::string::npos; at = text.find(name, at + value.size()))
     text.replace(at, name.size(), value);
   return text;
 }
@@ -83,6 +85,11 @@ std::string Addresses::welcome(const std::string& program) const {
                    with_value(with_value(first->door.example, "{host}", host), "{port}",
                               format("{}", first->port)));
     first = next;
+  }
+  if (!tls_files.empty()) {
+    const auto folder = std::filesystem::path(tls_files.begin()->second).parent_path().string();
+    text = with_value(text, "{tls}", folder) +
+           format("  {:<10} ca.pem, ca.p12 and client.pem are in {}\n", "TLS", folder);
   }
   text += format("  {:<10} http://{}/\n\n", "live page", at(control_port));
   const auto ctl = format("{} ctl{}", program,

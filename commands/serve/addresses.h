@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -17,7 +18,8 @@ struct Addresses {
   std::string host;
   std::vector<Opened> doors{};
   std::uint16_t control_port = 0;
-  std::string session{};  // its directory
+  std::string session{};                           // its directory
+  std::map<std::string, std::string> tls_files{};  // for clients, by their keys in the ready file
 
   /// "127.0.0.1:9092".
   std::string at(std::uint16_t port) const;

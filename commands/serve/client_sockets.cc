@@ -11,6 +11,7 @@ struct ClientSockets::Client {
   std::int64_t number;
   std::string door;
   ListeningPort::Socket socket;
+  std::unique_ptr<TlsEdge> tls;
   std::deque<Bytes> answers{};
   std::size_t written = 0;    // of the first
   std::size_t unwritten = 0;  // of all
@@ -23,14 +24,16 @@ ClientSockets::~ClientSockets() {
   for (const auto& [number, client] : clients_) client->socket.close();
 }
 
-void ClientSockets::admit(const std::string& door, std::string host, ListeningPort::Socket socket) {
+void ClientSockets::admit(const std::string& door, std::string host, ListeningPort::Socket socket,
+                          std::unique_ptr<TlsEdge> tls) {
   boost::system::error_code trouble;
   socket.set_option(boost::asio::ip::tcp::no_delay(true), trouble);
   if (socket.non_blocking(true, trouble)) return;
   if (clients_.size() >= Visitors::most)
     return say_(
         format("{} refuses a connection: {} clients are already connected", door, clients_.size()));
-  const auto client = std::make_shared<Client>(Client{++last_number_, door, std::move(socket)});
+  const auto client =
+      std::make_shared<Client>(Client{++last_number_, door, std::move(socket), std::move(tls)});
   clients_[client->number] = client;
   entrance_.count_clients(clients_.size());
   (void)entrance_.enter({.kind = JournalEntry::Kind::opens,
@@ -43,17 +46,25 @@ void ClientSockets::admit(const std::string& door, std::string host, ListeningPo
 void ClientSockets::queue(std::int64_t connection, Bytes bytes) {
   const auto found = clients_.find(connection);
   if (found == clients_.end()) return;
+  auto& client = *found->second;
+  const bool is_plain = !client.tls || client.tls->is_plain();
+  add_output(client,
+             is_plain ? std::move(bytes) : to_bytes(client.tls->from_server(text_of(bytes))));
+}
+
+void ClientSockets::add_output(Client& client, Bytes bytes) {
   bytes_since_bounded_ += bytes.size();
-  found->second->unwritten += bytes.size();
-  found->second->answers.push_back(std::move(bytes));
-  with_news_.insert(connection);
+  client.unwritten += bytes.size();
+  if (!bytes.empty()) client.answers.push_back(std::move(bytes));
+  with_news_.insert(client.number);
 }
 
 void ClientSockets::note_end(std::int64_t connection) {
   const auto found = clients_.find(connection);
   if (found == clients_.end()) return;
-  found->second->is_over = true;
-  with_news_.insert(connection);
+  auto& client = *found->second;
+  client.is_over = true;
+  add_output(client, client.tls ? to_bytes(client.tls->close()) : Bytes());
 }
 
 void ClientSockets::attend() {
@@ -91,8 +102,24 @@ void ClientSockets::read(const Handle& client) {
   }
   if (trouble && trouble != boost::asio::error::would_block) return drop(client);
   bytes_since_bounded_ += size;
-  if (size > 0) tell(*client, JournalEntry::Kind::sends, buffer_.substr(0, size));
+  if (size > 0 && client->tls) {
+    decrypt(*client, std::string_view(buffer_).substr(0, size));
+  } else if (size > 0) {
+    tell(*client, JournalEntry::Kind::sends, buffer_.substr(0, size));
+  }
   listen_to(client);
+}
+
+void ClientSockets::decrypt(Client& client, std::string_view bytes) {
+  auto passed = client.tls->from_client(bytes);
+  add_output(client, to_bytes(passed.to_client));
+  if (!passed.to_server.empty())
+    tell(client, JournalEntry::Kind::sends, std::move(passed.to_server));
+  if (passed.failure.empty()) return;
+  say_(format("{} disconnects client {}: TLS has failed: {}", client.door, client.number,
+              passed.failure));
+  client.has_said_all = true;
+  tell(client, JournalEntry::Kind::closes);
 }
 
 void ClientSockets::write(const Handle& client) {

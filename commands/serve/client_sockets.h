@@ -10,6 +10,7 @@
 
 #include "commands/serve/listening_port.h"
 #include "harness/steps/entrance.h"
+#include "harness/tls/tls_edge.h"
 
 namespace logquake::scenario {
 
@@ -24,8 +25,9 @@ class ClientSockets {
   ClientSockets& operator=(const ClientSockets&) = delete;
   ~ClientSockets();
 
-  /// `host` is where the client is to find the other doors.
-  void admit(const std::string& door, std::string host, ListeningPort::Socket socket);
+  /// `host` is where the client is to find the other doors. `tls` may be null.
+  void admit(const std::string& door, std::string host, ListeningPort::Socket socket,
+             std::unique_ptr<TlsEdge> tls);
   // These two are called within the simulation, and only take note.
   void queue(std::int64_t connection, Bytes bytes);
   void note_end(std::int64_t connection);
@@ -38,6 +40,8 @@ class ClientSockets {
 
   void listen_to(const Handle& client);
   void read(const Handle& client);
+  void decrypt(Client& client, std::string_view bytes);
+  void add_output(Client& client, Bytes bytes);
   void write(const Handle& client);
   void tell(const Client& client, JournalEntry::Kind kind, std::string bytes = {});
   void drop(const Handle& client);

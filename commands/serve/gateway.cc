@@ -12,6 +12,7 @@
 #include "commands/serve/client_sockets.h"
 #include "commands/serve/control_server.h"
 #include "commands/serve/port_wishes.h"
+#include "commands/serve/served_tls.h"
 #include "commands/serve/stop_signals.h"
 #include "harness/document/document_secrets.h"
 #include "harness/document/text_files.h"
@@ -23,6 +24,7 @@
 #include "harness/scenario/fault_words.h"
 #include "harness/scenario/first_start.h"
 #include "harness/scenario/program_tables.h"
+#include "harness/scenario/tls_table.h"
 #include "harness/steps/control.h"
 #include "harness/steps/fact_feed.h"
 #include "reports/machine/json_report.h"
@@ -82,15 +84,17 @@ Say tamed(const Say& say) {
 }
 
 StopSignals::Farewell farewell_of(const Scenario& session, const ServeRequest& request,
-                                  const std::string& replay_command) {
+                                  const Addresses& addresses, const std::string& replay_command) {
   auto report = report_of_dead_run(
       session, request.seed, strategy_for(session, request.seed),
       Phrase("interrupted: the platform was still busy {} s after the signal, and was not checked",
              StopSignals::grace_seconds));
   report.verdict = report::Verdict::unknown;
   report.replay_command = replay_command;
+  auto to_remove = request.ready_files;
+  for (const auto& [key, path] : addresses.tls_files) to_remove.push_back(path);
   return {format("logquake: {}\n", report.stop), request.directory + "/verdict.json",
-          report::json_report(report), exit_code_of(report.verdict), request.ready_files};
+          report::json_report(report), exit_code_of(report.verdict), to_remove};
 }
 
 void allow_many_sockets() {
@@ -113,23 +117,31 @@ class Gateway {
              .facts = [this](std::int64_t after) { return facts_after(after); }},
             !bind_.is_loopback()) {}
 
-  Status open(const std::vector<Door>& doors) {
+  Status open(const std::vector<Door>& doors, const std::optional<TlsFiles>& tls) {
     const auto wishes = wished_ports(request_.ports, doors);
     if (!wishes) return Error{wishes.error().code, "--ports: " + wishes.error().message};
     addresses_ = {.host = bind_.is_unspecified() ? "127.0.0.1" : bind_.to_string(),
                   .session = request_.directory};
+    if (tls) {
+      auto served = ServedTls::create(*tls);
+      if (!served) return served.error();
+      tls_ = std::move(*served);
+      addresses_.tls_files = tls_->client_files();
+    }
     for (const auto& door : doors) {
       const auto& name = door.inside.host;
       const auto port =
           open(name, wishes->at(name),
-               [this, name, protocol = door.protocol](ListeningPort::Socket socket) {
+               [this, name, protocol = door.protocol,
+                tls_port = door.tls](ListeningPort::Socket socket) {
                  error_code gone;
                  const auto dialled =
                      bind_.is_unspecified() ? socket.local_endpoint(gone).address() : bind_;
                  if (sockets_ && !gone)
                    sockets_->admit(
                        name, with_site_policy(dialled.to_string(), protocol, bind_.is_loopback()),
-                       std::move(socket));
+                       std::move(socket),
+                       tls_ ? tls_->edge_for(tls_port, dialled.to_string()) : nullptr);
                });
       if (!port) return port.error();
       addresses_.doors.push_back({door, *port});
@@ -178,6 +190,7 @@ class Gateway {
             .film = feed_->film()};
   }
 
+  const Addresses& addresses() const { return addresses_; }
   Duration skipped() const { return skipped_; }
 
   /// To open pages and to the callers of `end`.
@@ -298,6 +311,7 @@ class Gateway {
   std::array<char, 256> unheeded_{};
   std::map<std::string, ListeningPort> ports_;  // by door
   Addresses addresses_;
+  std::unique_ptr<ServedTls> tls_;
   ControlServer server_;
   std::optional<ClientSockets> sockets_;  // these two while the load lasts
   std::optional<Control> control_;
@@ -333,7 +347,9 @@ Result<report::RunReport> serve(const Scenario& platform, const ServeRequest& re
   }
   allow_many_sockets();
   Gateway gateway(request, bind);
-  if (const auto opened = gateway.open(session->setup->doors()); !opened) return opened.error();
+  const auto doors = session->setup->doors();
+  if (const auto opened = gateway.open(doors, tls_files_of(session->document, doors)); !opened)
+    return opened.error();
   if (const auto written = write_directory(request.directory, files_of_scenario(*session));
       !written)
     return written.error();
@@ -341,7 +357,7 @@ Result<report::RunReport> serve(const Scenario& platform, const ServeRequest& re
   JournalFile journal(format("{}/{}", request.directory, journal_file), request.say);
   const auto replay_command = format("{} replay {}", shell_quoted(platform.catalog->program()),
                                      shell_quoted(request.directory));
-  const StopSignals signals(farewell_of(*session, request, replay_command));
+  const StopSignals signals(farewell_of(*session, request, gateway.addresses(), replay_command));
   Status hosted;
   ProgramJournal programs;
   auto report = [&] {

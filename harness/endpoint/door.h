@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "harness/endpoint/tls_settings.h"
 #include "sim/base/bytes.h"
 #include "sim/network/connection.h"
 #include "sim/node.h"
@@ -82,6 +83,7 @@ struct Door {
   /// What a person types to try it; {host} and {port} stand for where it is.
   std::string example{};
   std::map<std::string, std::string> details{};  // what clients need besides: "user"
+  TlsPort tls{};
 };
 
 /// Null where the machine has none.

@@ -1,5 +1,5 @@
 logquake_library(programs
-  SOURCES command.cc invocation.cc loader_child.cc loader_image.cc loader_process.cc real_host.cc
+  SOURCES command.cc invocation.cc loader_child.cc loader_image.cc loader_process.cc program_tls.cc real_host.cc
     start_up_snapshots.cc turn_cache.cc
     disk_export.cc prepared_volume.cc run_alone.cc user_cache.cc version_shims.cc
     image/image_cache.cc image/image_config.cc image/image_launch.cc image/image_layout.cc image/image_limits.cc
@@ -7,7 +7,7 @@ logquake_library(programs
   PUBLIC logquake::base
   # A static libarchive needs zstd and zlib after it.
   PRIVATE logquake_external::archive logquake_external::zstd ZLIB::ZLIB logquake_external::nettle
-    nlohmann_json::nlohmann_json)
+    nlohmann_json::nlohmann_json logquake::tls)
 
 if(TARGET logquake_loader)
   add_dependencies(logquake_programs logquake_loader)

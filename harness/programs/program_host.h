@@ -1,12 +1,14 @@
 // Where the processes of users' programs come from: this computer, or a journal.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "harness/endpoint/tls_settings.h"
 #include "loader/launch.h"
 #include "loader/protocol.h"
 
@@ -26,6 +28,17 @@ struct ProgramPowerLoss {
   loader::PowerLossFate fate{};
 };
 
+struct ProgramTls {
+  TlsFiles files;
+  /// Returns the node and the port of a simulated server. Other programs end their TLS themselves.
+  std::function<std::optional<std::pair<std::string, TlsPort>>(std::uint32_t address,
+                                                               std::uint16_t port)>
+      port_at;
+};
+
+/// An `unsupported` frame with this, a node and "(reason)" reports that TLS has failed.
+inline constexpr std::string_view failed_tls_prefix = "TLS with ";
+
 struct ProgramLaunch {
   std::string machine;  // its host name; launches of one machine share its volumes
   std::vector<std::string> command;
@@ -42,6 +55,7 @@ struct ProgramLaunch {
   std::optional<ProgramPowerLoss> power_loss{};  // since the machine's last launch
   std::string image{};  // the path of a container image, whose files replace this computer's
   std::optional<std::vector<std::string>> entrypoint{};  // replaces the image's
+  std::optional<ProgramTls> tls{};
 };
 
 enum class DiskReplacement { wipe, take_snapshot, restore_snapshot };

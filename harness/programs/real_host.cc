@@ -23,6 +23,7 @@
 #include "harness/programs/loader_image.h"
 #include "harness/programs/loader_process.h"
 #include "harness/programs/prepared_volume.h"
+#include "harness/programs/program_tls.h"
 #include "harness/programs/run_alone.h"
 #include "harness/programs/start_up_snapshots.h"
 #include "harness/programs/turn_cache.h"
@@ -119,18 +120,19 @@ class RealHost final : public ProgramHost {
  public:
   /// `turns` may be null.
   RealHost(std::shared_ptr<StartUpSnapshots> start_ups, std::shared_ptr<WarmStarts> warm_starts,
-           std::shared_ptr<TurnCache> turns)
+           std::shared_ptr<TurnCache> turns, std::shared_ptr<ProgramTrust> trust)
       : start_ups_(std::move(start_ups)),
         warm_starts_(std::move(warm_starts)),
-        turns_(std::move(turns)) {}
+        turns_(std::move(turns)),
+        trust_(std::move(trust)) {}
 
   std::unique_ptr<ProgramProcess> start(const ProgramLaunch& launch) override {
-    if (launch.image.empty()) return process_of(launch, SIGTERM);
+    if (launch.image.empty()) return with_tls(launch, SIGTERM);
     if (!images_.contains(launch.image))
       images_.emplace(launch.image, unpacked_image(launch.image));
     const auto& image = images_.at(launch.image);
     if (!image) return process_of(image.error(), SIGTERM);
-    return process_of(launch_in_image(launch, *image), image->config.stop_signal);
+    return with_tls(launch_in_image(launch, *image), image->config.stop_signal);
   }
 
   void replace_disk(const std::string& machine, DiskReplacement how) override {
@@ -144,6 +146,13 @@ class RealHost final : public ProgramHost {
   }
 
  private:
+  std::unique_ptr<ProgramProcess> with_tls(Result<ProgramLaunch> launch, int stop_signal) {
+    if (!launch || !launch->tls) return process_of(launch, stop_signal);
+    const auto authority = trust_->hand_to(*launch);
+    if (!authority) return process_of(authority.error(), stop_signal);
+    return behind_tls_edge(process_of(launch, stop_signal), *launch, *authority);
+  }
+
   std::unique_ptr<ProgramProcess> process_of(const Result<ProgramLaunch>& launch, int stop_signal) {
     const auto start_or_fail = [this,
                                 launch](std::vector<ProgramFrame>& input) -> Result<LoaderChild> {
@@ -204,6 +213,7 @@ class RealHost final : public ProgramHost {
   std::shared_ptr<StartUpSnapshots> start_ups_;
   std::shared_ptr<WarmStarts> warm_starts_;
   std::shared_ptr<TurnCache> turns_;
+  std::shared_ptr<ProgramTrust> trust_;
   std::map<std::string, Result<LoaderFd>> volumes_;
   std::map<std::string, Result<LoaderFd>> snapshots_;
   std::map<std::string, Result<UnpackedImage>>
@@ -234,9 +244,9 @@ std::function<std::unique_ptr<ProgramHost>()> real_program_hosts() {
 
 std::function<std::unique_ptr<ProgramHost>(bool)> cached_program_hosts() {
   return [start_ups = std::make_shared<StartUpSnapshots>(),
-          warm_starts = std::make_shared<WarmStarts>(),
-          turns = std::make_shared<TurnCache>()](bool uses_cache) {
-    return std::make_unique<RealHost>(start_ups, warm_starts, uses_cache ? turns : nullptr);
+          warm_starts = std::make_shared<WarmStarts>(), turns = std::make_shared<TurnCache>(),
+          trust = std::make_shared<ProgramTrust>()](bool uses_cache) {
+    return std::make_unique<RealHost>(start_ups, warm_starts, uses_cache ? turns : nullptr, trust);
   };
 }
 

@@ -36,8 +36,7 @@ constexpr std::string_view plugins = "classes of your own are not modelled";
 constexpr std::string_view purgatory = "the simulated request purgatory needs no purging";
 constexpr std::string_view quotas = "quotas are not modelled";
 constexpr std::string_view security =
-    "TLS, Kerberos, tokens, SASL timers and SASL between brokers are not modelled";
-constexpr std::string_view security_refused = "TLS is not modelled, and brokers trust each other";
+    "key stores, Kerberos, tokens, SASL timers and security between brokers are not modelled";
 constexpr std::string_view served =
     "only real clients of `logquake serve` are authenticated and authorized";
 constexpr std::string_view share_groups = "share groups are not modelled";
@@ -319,7 +318,7 @@ constexpr SettingRow broker_rows[] = {
     {"sasl.server.callback.handler.class", klass, "null", "", without_effect, security},
     {"sasl.server.max.receive.size", int32, "524288", "", without_effect, security},
     {"security.inter.broker.protocol", text, "PLAINTEXT",
-     "[PLAINTEXT, SSL, SASL_PLAINTEXT, SASL_SSL]", refused, security_refused, "SASL_PLAINTEXT"},
+     "[PLAINTEXT, SSL, SASL_PLAINTEXT, SASL_SSL]", without_effect, security},
     {"security.providers", text, "null", "", without_effect, security},
     {"server.max.startup.time.ms", int64, "9223372036854775807", "[0,...]", without_effect,
      no_request},

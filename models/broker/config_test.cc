@@ -72,9 +72,7 @@ TEST(BrokerConfig, ListenersMayHaveAnyNamesAsLongAsTheyArePlain) {
                      "listener.security.protocol.map=IN:PLAINTEXT,OUT:PLAINTEXT\n"
                      "inter.broker.listener.name=IN\n"),
             "");
-  EXPECT_EQ(problems("listeners=PLAINTEXT://:9092,SASL_SSL://:9093"),
-            "listeners: the protocol of this listener is SASL_SSL, and TLS is not "
-            "modelled; expected PLAINTEXT or SASL_PLAINTEXT, found \"SASL_SSL://:9093\"\n");
+  EXPECT_EQ(problems("listeners=PLAINTEXT://:9092,SSL://:9093"), "");
 }
 
 TEST(BrokerConfig, ObeysTheSchedulerWhereNoFlushIntervalIsSet) {

@@ -1,7 +1,7 @@
 logquake_library(security
   SOURCES
     authorizer.cc
-    sasl_server.cc
+    principal_rules.cc sasl_server.cc
     scram.cc
     security_config.cc
   PUBLIC logquake::protocol

@@ -30,16 +30,37 @@ std::string unescaped_user(std::string name) {
 }  // namespace
 
 SaslServer::SaslServer(const SecurityConfig& config, const ScramUsers& users, bool checks_nonce)
-    : config_(config),
-      users_(users),
-      checks_nonce_(checks_nonce),
-      state_(config.mechanisms.empty() ? State::complete : State::handshake) {}
+    : config_(config), users_(users), checks_nonce_(checks_nonce) {
+  choose_listeners(false, {});
+}
+
+void SaslServer::use_tls(const std::string& subject) { choose_listeners(true, subject); }
+
+void SaslServer::choose_listeners(bool uses_tls, const std::string& subject) {
+  bool offers_login = false;
+  may_skip_login_ = false;
+  failure_ = uses_tls ? "no listener accepts its certificate"
+                      : "it does not use TLS, and every listener does";
+  for (const auto& listener : config_.listeners) {
+    if (listener.uses_tls != uses_tls || (listener.needs_certificate && subject.empty())) continue;
+    offers_login |= listener.uses_sasl;
+    if (listener.uses_sasl) continue;
+    if (listener.asks_for_certificate && !subject.empty()) {
+      const auto user = config_.principal_rules.user_of(subject);
+      if (!user) continue;
+      user_ = *user;
+    }
+    may_skip_login_ = true;
+  }
+  state_ = offers_login ? State::handshake : may_skip_login_ ? State::complete : State::failed;
+  if (state_ != State::failed) failure_.clear();
+}
 
 bool SaslServer::admit(ApiKey key) {
   if (state_ == State::tokens) return key == SaslAuthenticateRequest::api_key;
   if (state_ == State::handshake) {
     if (key == ApiKey::api_versions || key == SaslHandshakeRequest::api_key) return true;
-    if (config_.allows_anonymous) state_ = State::complete;
+    if (may_skip_login_) state_ = State::complete;
   }
   return state_ == State::complete;
 }

@@ -16,8 +16,11 @@ class SaslServer {
   /// librdkafka before 2.6.1, which repeats its own part.
   SaslServer(const SecurityConfig& config, const ScramUsers& users, bool checks_nonce);
 
-  /// Whether the request may come now. Where PLAINTEXT is allowed too, the first other request than
-  /// ApiVersions and SaslHandshake makes the client anonymous.
+  /// The connection uses TLS. `subject` is that of the client's certificate, or empty.
+  void use_tls(const std::string& subject);
+
+  /// Whether the request may come now. Where a listener without SASL fits too, the first other request than
+  /// ApiVersions and SaslHandshake skips the login.
   bool admit(ApiKey key);
   SaslHandshakeResponse handshake(const SaslHandshakeRequest& request, std::int16_t version);
   SaslAuthenticateResponse authenticate(std::string_view token);
@@ -31,6 +34,7 @@ class SaslServer {
  private:
   enum class State : std::uint8_t { handshake, tokens, complete, failed };
 
+  void choose_listeners(bool uses_tls, const std::string& subject);
   Outcome<std::string> plain(std::string_view token);
   Outcome<std::string> scram_first(std::string_view token);
   Outcome<std::string> scram_final(std::string_view token);
@@ -39,7 +43,8 @@ class SaslServer {
   const SecurityConfig& config_;
   const ScramUsers& users_;
   bool checks_nonce_;
-  State state_;
+  State state_ = State::failed;
+  bool may_skip_login_ = false;
   bool is_bare_ = false;
   std::string mechanism_;
   std::string user_ = "ANONYMOUS";

@@ -56,15 +56,19 @@ class SecurityReader {
     auto listeners = read_listeners("listeners");
     listeners.merge(read_listeners("advertised.listeners"));
     for (const auto* key : {"control.plane.listener.name", "inter.broker.listener.name"}) {
-      if (listeners.size() > 1) listeners.erase(upper_case(value(key)));
+      // On one port, only the transport tells the clients of two listeners apart.
+      const auto own = upper_case(value(key));
+      if (std::ranges::any_of(listeners, [&](const auto& other) {
+            return other.first != own && uses_tls(other.first) == uses_tls(own);
+          }))
+        listeners.erase(own);
     }
-    config_.allows_anonymous = listeners.empty();
+    if (!listeners.empty()) config_.listeners.clear();
     for (const auto& [name, entry] : listeners) {
-      if (protocol_of(name) == "PLAINTEXT") {
-        config_.allows_anonymous = true;
-      } else {
-        read_sasl(name, *entry);
-      }
+      auto& listener =
+          config_.listeners.emplace_back(uses_tls(name), protocol_of(name).starts_with("SASL"));
+      if (listener.uses_tls) read_tls(name, *entry, listener);
+      if (listener.uses_sasl) read_sasl(name, *entry);
     }
     read_authorizer();
     if (config_.has_authorizer || !config_.mechanisms.empty()) refuse_own_classes();
@@ -105,6 +109,10 @@ class SecurityReader {
     return {};
   }
 
+  bool uses_tls(const std::string& listener) const {
+    return protocol_of(listener).ends_with("SSL");
+  }
+
   std::vector<std::string> mechanisms_of(const std::string& listener) {
     const auto own = format("listener.name.{}.sasl.enabled.mechanisms", lower_case(listener));
     return list_value(value(used(own), value(used("sasl.enabled.mechanisms"), "GSSAPI")));
@@ -121,18 +129,13 @@ class SecurityReader {
       const auto name = listener_name(listener);
       if (contains(of_controllers, name)) continue;
       const auto protocol = protocol_of(name);
-      if (protocol == "SSL" || protocol == "SASL_SSL") {
-        refuse(*entry,
-               format("the protocol of this listener is {}, and TLS is not modelled; expected "
-                      "PLAINTEXT or SASL_PLAINTEXT",
-                      protocol),
-               listener);
-      } else if (protocol != "PLAINTEXT" && protocol != "SASL_PLAINTEXT") {
+      if (protocol != "PLAINTEXT" && protocol != "SSL" && protocol != "SASL_PLAINTEXT" &&
+          protocol != "SASL_SSL") {
         refuse(*entry,
                "expected NAME://HOST:PORT with a name that listener.security.protocol.map maps to "
-               "PLAINTEXT or SASL_PLAINTEXT",
+               "PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL",
                listener);
-      } else if (protocol != "PLAINTEXT" &&
+      } else if (protocol.starts_with("SASL") &&
                  std::ranges::none_of(mechanisms_of(name), is_modelled_mechanism)) {
         refuse(*entry,
                "GSSAPI and OAUTHBEARER are not modelled; expected a listener whose "
@@ -143,6 +146,29 @@ class SecurityReader {
       }
     }
     return accepted;
+  }
+
+  void read_tls(const std::string& name, const PropertyEntry& entry, ClientListener& listener) {
+    if (std::ranges::count(config_.listeners, true, &ClientListener::uses_tls) == 1)
+      notice(
+          entry,
+          "TLS applies to programs and to real clients of `logquake serve`, with a test CA or the "
+          "files of [tls] in place of the key stores");
+    used(entry.key);
+    used("listener.security.protocol.map");
+    // Only its own setting applies to a SASL_SSL listener (KIP-684).
+    const auto own = format("listener.name.{}.ssl.client.auth", lower_case(name));
+    const auto wanted = lower_case(
+        value(used(own), listener.uses_sasl ? "none" : value(used("ssl.client.auth"), "none")));
+    listener.needs_certificate = wanted == "required";
+    listener.asks_for_certificate = listener.needs_certificate || wanted == "requested";
+    const auto* rules = text_.find(used("ssl.principal.mapping.rules"));
+    if (rules == nullptr) return;
+    if (const auto parsed = PrincipalRules::parse(trimmed_value(rules->value))) {
+      config_.principal_rules = *parsed;
+    } else {
+      refuse(*rules, "expected a list of DEFAULT and RULE:pattern/replacement/[LU]", rules->value);
+    }
   }
 
   void read_sasl(const std::string& listener, const PropertyEntry& entry) {

@@ -32,14 +32,55 @@ TEST(SecurityConfig, FollowsTheClientListeners) {
   EXPECT_EQ(config_with().mechanisms.at("PLAIN"),
             (SecurityConfig::Passwords{{"ann", "a; b"}, {"bo", "c"}}));
   EXPECT_EQ(config_with().super_users, (std::set<std::string>{"User:CN=a,O=b", "User:root"}));
-  EXPECT_FALSE(config_with().allows_anonymous);
-  EXPECT_TRUE(config_with("inter.broker.listener.name=").allows_anonymous);
+  EXPECT_EQ(config_with().listeners.size(), 1U);
+  EXPECT_EQ(config_with("inter.broker.listener.name=").listeners.size(), 2U);
   EXPECT_TRUE(config_with("inter.broker.listener.name=OUT").mechanisms.empty());
+}
+
+/// Returns the principal of a client that does not log in, or why it is refused.
+std::string principal_of(const std::string& properties, const std::optional<std::string>& subject) {
+  const auto config = read_security(read_properties(properties));
+  const ScramUsers users;
+  SaslServer server(config, users, true);
+  if (subject) server.use_tls(*subject);
+  return server.admit(ApiKey::metadata) ? server.principal() : server.failure();
+}
+
+TEST(TlsListeners, DecideWhoAClientIs) {
+  const std::string ssl = "listeners=SSL://:1\n";
+  const std::string both = "listeners=SSL://:1,SASL_SSL://:2\nsasl.enabled.mechanisms=PLAIN\n";
+
+  EXPECT_EQ(principal_of(ssl, std::nullopt), "it does not use TLS, and every listener does");
+  EXPECT_EQ(principal_of(ssl, "CN=ann"), "User:ANONYMOUS");
+  EXPECT_EQ(principal_of(ssl + "ssl.client.auth=requested", "CN=ann"), "User:CN=ann");
+  EXPECT_EQ(principal_of(ssl + "ssl.client.auth=requested", ""), "User:ANONYMOUS");
+  EXPECT_EQ(principal_of(both + "ssl.client.auth=required", "CN=ann"), "User:CN=ann");
+  EXPECT_EQ(principal_of(both + "ssl.client.auth=required", ""), "") << "it has to log in";
+  EXPECT_EQ(principal_of("listeners=IN://:1,SSL://:2\ninter.broker.listener.name=IN\n"
+                         "listener.security.protocol.map=IN:PLAINTEXT,SSL:SSL",
+                         std::nullopt),
+            "User:ANONYMOUS");
+}
+
+// The rules and the first two names are those of Kafka's documentation.
+TEST(PrincipalRules, MapADistinguishedName) {
+  const std::string rules =
+      "RULE:^CN=(.*?),OU=ServiceUsers.*$/$1/, "
+      "RULE:^CN=(.*?),OU=(.*?),O=(.*?),L=(.*?),ST=(.*?),C=(.*?)$/$1@$2/L";
+  const std::string rest = ",O=Unknown,L=Unknown,ST=Unknown,C=Unknown";
+
+  EXPECT_EQ(PrincipalRules::parse(rules)->user_of("CN=serviceuser,OU=ServiceUsers" + rest),
+            "serviceuser");
+  EXPECT_EQ(PrincipalRules::parse(rules)->user_of("CN=adminUser,OU=Admin" + rest),
+            "adminuser@admin");
+  EXPECT_EQ(PrincipalRules::parse(rules)->user_of("CN=ann"), std::nullopt);
+  EXPECT_EQ(PrincipalRules::parse(rules + ",DEFAULT")->user_of("CN=ann"), "CN=ann");
+  EXPECT_FALSE(PrincipalRules::parse("RULE:^CN=(.*)$/$1"));
 }
 
 TEST(SecurityConfig, RefusesWhatIsNotModelledWithoutShowingPasswords) {
   for (const auto* line :
-       {"sasl.enabled.mechanisms=GSSAPI", "listener.security.protocol.map=IN:SSL,OUT:PLAINTEXT",
+       {"sasl.enabled.mechanisms=GSSAPI", "listener.security.protocol.map=IN:TLS,OUT:PLAINTEXT",
         "listener.name.out.plain.sasl.server.callback.handler.class=my.Ldap",
         "listener.name.out.plain.sasl.jaas.config=M required user_a=\"hunter2"}) {
     SettingsReport report;

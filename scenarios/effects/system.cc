@@ -23,9 +23,18 @@
 namespace logquake::scenario {
 namespace {
 
+/// Only `logquake test` uses it.
+void check_test_table(TableReader& root) {
+  auto table = root.table("test");
+  if (!table) return;
+  for (const auto* key : {"input", "prepare", "seed_data"}) table->text(key);
+  for (const auto* key : {"samples", "peers"}) table->texts(key);
+}
+
 class EffectsPart : public Part {
  public:
   EffectsPart(TableReader& root, SharedSetup& setup) : setup_(setup) {
+    check_test_table(root);
     auto table = root.table("effects");
     if (!table) return;
     plan_ = effects::read_effects_plan(*table);
@@ -95,30 +104,40 @@ System effects_system() {
   return {
       .read = [](TableReader& root,
                  SharedSetup& setup) { return std::make_unique<EffectsPart>(root, setup); },
-      .keys = {{"effects",
-                "the file in which `logquake test` keeps the programs' inputs and their "
-                "effects, or its keys as a table; see docs/test-your-service.md",
-                {{"input", "tables", "", "a request, a record or a command, with its effects"},
-                 {"directory", "a path", ".",
-                  "where the inputs' commands run, relative to the scenario file"},
-                 {"consumers", "a list of texts", "",
-                  "PROGRAM:TOPIC; the inputs wait until each has begun to fetch"},
-                 duration_key("every", 1s, "the least interval between inputs"),
-                 duration_key("third_after", 0s,
-                              "unless zero, the interval before the third round, as a finding of "
-                              "`test` replays it"),
-                 number_key("rounds", 0, 900, "0",
-                            "how often each input is sent; 0: until the faults heal"),
-                 {"accept", "tables", "", "an outcome that `logquake test --accept` has allowed"},
-                 {"strict", "true or false", "false",
-                  "any place or field that the effects do not name fails"},
-                 {"varied", "true or false", "false",
-                  "skips the first marker, and sends some inputs at once"},
-                 {"retries", "true or false", "false", "a request that fails is sent again"},
-                 {"race", "a table", "",
-                  "two overlapping inputs, as a finding of `test` replays them"},
-                 text_key("malformed_topic", "",
-                          "a topic that gets one record that cannot be parsed")}}},
+      .keys =
+          {{"effects",
+            "the file in which `logquake test` keeps the programs' inputs and their "
+            "effects, or its keys as a table; see docs/test-your-service.md",
+            {{"input", "tables", "", "a request, a record or a command, with its effects"},
+             {"directory", "a path", ".",
+              "where the inputs' commands run, relative to the scenario file"},
+             {"consumers", "a list of texts", "",
+              "PROGRAM:TOPIC; the inputs wait until each has begun to fetch"},
+             duration_key("every", 1s, "the least interval between inputs"),
+             duration_key("third_after", 0s,
+                          "unless zero, the interval before the third round, as a finding of "
+                          "`test` replays it"),
+             number_key("rounds", 0, 900, "0",
+                        "how often each input is sent; 0: until the faults heal"),
+             {"accept", "tables", "", "an outcome that `logquake test --accept` has allowed"},
+             {"strict", "true or false", "false",
+              "any place or field that the effects do not name fails"},
+             {"varied", "true or false", "false",
+              "skips the first marker, and sends some inputs at once"},
+             {"retries", "true or false", "false", "a request that fails is sent again"},
+             {"race", "a table", "", "two overlapping inputs, as a finding of `test` replays them"},
+             text_key("malformed_topic", "",
+                      "a topic that gets one record that cannot be parsed")}},
+           {"test",
+            "[test]: the inputs of `logquake test`, in place of its flags; see "
+            "docs/test-your-service.md",
+            {{"samples", "a list of texts", "",
+              "curl lines, TOPIC=RECORD or files, as --sample takes them"},
+             text_key("input", "", "a shell command that sends one input, with $MARKER in it"),
+             text_key("prepare", "", "a shell command that runs for each input, without faults"),
+             text_key("seed_data", "", "a shell command that runs once, after the programs start"),
+             {"peers", "a list of texts", "",
+              "stand-ins for other services, as --peer takes them"}}}},
       .checkers =
           {{std::string(report::effects_checker),
             "each input of `effects` has all its effects once, or has failed and has none"}},

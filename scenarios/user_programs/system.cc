@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "harness/scenario/attack.h"
+#include "harness/scenario/tls_table.h"
 #include "models/connect/registry/schema_registry.h"
 #include "models/database/statement_faults.h"
 #include "scenarios/common/nodes.h"
@@ -49,6 +50,7 @@ class ProgramsPart : public Part {
  public:
   ProgramsPart(TableReader& root, SharedSetup& setup)
       : programs_(read_programs(root, root.has("program") ? setup.doors() : std::vector<Door>())),
+        tls_(programs_.empty() ? std::nullopt : tls_files_of(root.table_value(), setup.doors())),
         start_patience_(start_patience(root.table_value())),
         setup_(setup) {
     setup.programs = &programs_;
@@ -164,13 +166,14 @@ class ProgramsPart : public Part {
   }
 
   std::unique_ptr<World> build(Platform& platform) const override {
-    return programs_.empty()
-               ? nullptr
-               : programs_world(programs_, requests_, setup_.doors(), start_patience_, platform);
+    return programs_.empty() ? nullptr
+                             : programs_world(programs_, requests_, setup_.doors(), tls_,
+                                              start_patience_, platform);
   }
 
  private:
   std::vector<ProgramPlan> programs_;
+  std::optional<TlsFiles> tls_;
   Duration start_patience_;
   const SharedSetup& setup_;
   std::vector<HttpWorkload> requests_;

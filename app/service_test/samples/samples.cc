@@ -216,23 +216,26 @@ FoundSamples samples_in_project(const std::string& folder) {
   return found;
 }
 
-Result<std::vector<Sample>> samples_in_argument(const std::string& text, UnknownVariables unknown) {
+Result<std::vector<Sample>> samples_in_argument(const SampleText& given, UnknownVariables unknown) {
   const auto invalid = [](std::string why) {
     return Error{ErrorCode::invalid_argument, std::move(why)};
   };
-  samples::ExampleFile file{
-      .name = "--sample", .text = samples::trim(samples::normalized(text)), .unknown = unknown};
+  samples::ExampleFile file{.name = given.origin,
+                            .text = samples::trim(samples::normalized(given.text)),
+                            .folder = given.folder,
+                            .unknown = unknown};
+  const auto path = [&] { return std::filesystem::path(given.folder) / file.text; };
   std::error_code ignored;
   auto topic =
-      std::filesystem::is_regular_file(file.text, ignored) ? "" : samples::take_topic(file.text);
+      std::filesystem::is_regular_file(path(), ignored) ? "" : samples::take_topic(file.text);
   const bool is_file =
-      std::filesystem::is_regular_file(file.text, ignored) ||
+      std::filesystem::is_regular_file(path(), ignored) ||
       config::has_match(file.text,
                         R"(^[\w./~-]+\.(jsonl?|ndjson|avsc|http|rest|txt|sh|md|ya?ml)$)");
   if (is_file) {
     const auto content = file.read(file.text);
-    if (!content) return invalid("--sample " + content.error().message);
-    file.name = file.text;
+    if (!content) return invalid(given.origin + " " + content.error().message);
+    file.name = path();
     file.folder = std::filesystem::path(file.name).parent_path().string();
     file.text = *content;
     if (topic.empty() && !config::has_match(file.name, samples::script_files))

@@ -29,8 +29,15 @@ enum class UnknownVariables : std::uint8_t {
   are_handed_on  // by a user's command: they become ${NAME}
 };
 
+/// A sample as the user has written it.
+struct SampleText {
+  std::string text;
+  std::string origin = "--sample";
+  std::string folder{};  // where its relative paths start
+};
+
 /// The value of --sample: a curl line, a record, a line of `kcat -J`, TOPIC=RECORD, or a file with one of these, with `.http` requests or with an Avro schema (also TOPIC=FILE). Errors: invalid_argument.
 Result<std::vector<Sample>> samples_in_argument(
-    const std::string& text, UnknownVariables unknown = UnknownVariables::are_invented);
+    const SampleText& given, UnknownVariables unknown = UnknownVariables::are_invented);
 
 }  // namespace logquake::scenario::service_test

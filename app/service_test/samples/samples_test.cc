@@ -10,6 +10,11 @@
 namespace logquake::scenario::service_test::samples_test {
 namespace {
 
+Result<std::vector<Sample>> read_argument(
+    const std::string& text, UnknownVariables unknown = UnknownVariables::are_invented) {
+  return samples_in_argument({text}, unknown);
+}
+
 /// One line for each sample, with all headers but JSON's content type.
 std::string shown(const std::vector<Sample>& all) {
   std::string text = "\n";
@@ -45,7 +50,7 @@ std::string in_project(const std::map<std::string, std::string>& files) {
 }
 
 std::string in_argument(const std::string& text) {
-  const auto found = samples_in_argument(text);
+  const auto found = read_argument(text);
   return found ? shown(*found) : found.error().message;
 }
 
@@ -61,7 +66,7 @@ TEST(Samples, ReadsCurlInEveryShell) {
         "echo '{\"a\":1}' | curl api:80/a --data-binary @-",
         "Use curl if it's there: `curl api:80/a -d '{\"a\":1}'`\nDone."})
     EXPECT_EQ(in_argument(command), "\nPOST api:80/a {\"a\":1}\n") << command;
-  EXPECT_EQ(samples_in_argument("curl api/a -d {}")->at(0).headers.at("content-type"),
+  EXPECT_EQ(read_argument("curl api/a -d {}")->at(0).headers.at("content-type"),
             "application/json");
 }
 
@@ -144,7 +149,7 @@ PUT :0/b
 POST api:81/c/7 [Bearer {token}] {}
 <> {"email":"alice@example.com","next":null}
 )");
-  EXPECT_NE(samples_in_argument("users=" + avro)->at(0).avro_schema, "");
+  EXPECT_NE(read_argument("users=" + avro)->at(0).avro_schema, "");
 }
 
 TEST(Samples, TakesOnlyTheExamplesThatOpenApiStates) {
@@ -199,7 +204,7 @@ TEST(Samples, TakesRecordsAndExplainsBadArguments) {
   EXPECT_EQ(in_argument("orders=none.json"), "--sample reads none.json, which does not exist");
   EXPECT_EQ(in_argument("curl -d '{"), "--sample:1: curl has an unclosed quote");
   EXPECT_TRUE(in_argument("{\"a\":").starts_with("--sample: invalid JSON: line 1"));
-  EXPECT_TRUE(samples_in_argument("").is(ErrorCode::invalid_argument));
+  EXPECT_TRUE(read_argument("").is(ErrorCode::invalid_argument));
 }
 
 /// What each sample hands on, and its notes.
@@ -246,7 +251,7 @@ PUT api:81/v2/b
             "the value of $timestamp is invented;the value of who is invented;its variables are "
             "those of dev;||");
   EXPECT_EQ(
-      remarks_of(*samples_in_argument("curl -X PUT $BASE/a/<id>")),
+      remarks_of(*read_argument("curl -X PUT $BASE/a/<id>")),
       "BASE has no value, so the path may lack its beginning;the value of <id> is invented;|");
 }
 
@@ -283,7 +288,7 @@ TEST(Samples, FollowsAnEarlierAnswer) {
 TEST(Samples, KeepsTheVariablesThatACommandHandsOn) {
   const std::string line =
       R"(curl api/$ID/$MARKER -d '{"a":"$MARKER"}' -H "Authorization: Bearer $T")";
-  EXPECT_EQ(shown(*samples_in_argument(line, UnknownVariables::are_handed_on)),
+  EXPECT_EQ(shown(*read_argument(line, UnknownVariables::are_handed_on)),
             "\nPOST api:0/${ID}/{marker} [Bearer ${T}] {\"a\":\"{marker}\"}\n");
   EXPECT_EQ(in_argument(line), "\nPOST api:0/1/{marker} [Bearer {token}] {\"a\":\"{marker}\"}\n");
 }
@@ -294,7 +299,7 @@ TEST(Samples, ReadsKeysAndHeadersOfRecords) {
            R"("],"key":"k","payload":)" + payload + "}\n";
   };
   const auto dump =
-      samples_in_argument(line("a", R"("{}")") + line("a", R"("{ }")") + line("b", R"("x")"));
+      read_argument(line("a", R"("{}")") + line("a", R"("{ }")") + line("b", R"("x")"));
   EXPECT_EQ(shown(*dump), "\n<t>k [a] {}\n<t>k [b] x\n");
   EXPECT_TRUE(remarks_of(*dump).starts_with("2 of the file's 3 records are tried"));
   EXPECT_TRUE(in_argument(line("a", "null"))
@@ -308,7 +313,7 @@ TEST(Samples, ReadsKeysAndHeadersOfRecords) {
 }
 
 TEST(Samples, TakesAnAvroNameThatOnlyJavaRefuses) {
-  const auto found = samples_in_argument(R"(t={"type":"record","name":"report-event","fields":[
+  const auto found = read_argument(R"(t={"type":"record","name":"report-event","fields":[
     {"name":"a","type":"string","default":"x-y"},{"name":"next","type":["null","report-event"]}]})");
   EXPECT_EQ(shown(*found), "\n<t> {\"a\":\"x-y\",\"next\":null}\n");
 }

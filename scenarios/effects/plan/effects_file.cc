@@ -140,6 +140,8 @@ std::optional<EffectsFile> read_effects_file(const std::string& path, Problems& 
     file.plan = read_effects_plan(root);
     if (std::ranges::all_of(file.plan.inputs, &Input::is_setup))
       own.add({1, 1}, "expected an [[input]]; delete the file to learn it again");
+    file.learnt_from = root.text("learnt_from");
+    if (root.table("tls")) file.additions.set("tls", Value::of_table());
     for (const auto* list : added_lists) {
       for (auto& table : root.tables(list))
         named_table(file.additions, list, table.required_text("name")) = table.everything();
@@ -156,6 +158,7 @@ std::string effects_file_text(const EffectsFile& file) {
   auto head = to_value(file.plan);
   head.remove("input");
   head.remove("accept");
+  if (!file.learnt_from.empty()) head.set("learnt_from", Value::of_text(file.learnt_from));
   text += to_toml(head);
   for (const auto& input : file.plan.inputs) {
     Value one;
@@ -179,6 +182,7 @@ void apply_effects_file(const EffectsFile& file, Value& document, Problems& prob
     for (const auto& addition : tables_at(file.additions, list))
       merge_table(addition, named_table(document, list, text_at(addition, "name")), problems);
   }
+  if (file.additions.find("tls") != nullptr) inner_table(document, "tls");
   if (auto* programs = document.find("program"))
     remove_programs_that_are_off(programs->elements(), problems);
   if (auto* workloads = document.find("workload")) {

@@ -12,8 +12,9 @@ namespace logquake::scenario::effects {
 
 struct EffectsFile {
   EffectsPlan plan{};
-  /// Lists of [[topic]], [[database]], [[stub]] and [[program]] tables for the scenario. One with a known name adds its keys there.
+  /// Lists of [[topic]], [[database]], [[stub]] and [[program]] tables for the scenario. One with a known name adds its keys there. It may also have an empty [tls].
   Value additions{};
+  std::string learnt_from{};  // a digest of the inputs in the scenario's [test]
 };
 
 /// `problems` is that of the scenario.

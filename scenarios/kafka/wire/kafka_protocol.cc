@@ -42,6 +42,15 @@ class KafkaInterpreter : public Interpreter {
         advertise_(std::move(advertise)) {}
 
   std::size_t on_bytes(ByteView bytes, Passage& passage) override {
+    if (const auto text = text_of(bytes); is_new_ && text.starts_with(tls_announcement)) {
+      const auto end = text.find('\n');
+      if (end == text.npos) return 0;
+      sasl_.use_tls(std::string(text.substr(0, end).substr(tls_announcement.size())));
+      uses_tls_ = true;
+      is_new_ = false;
+      return end + 1;
+    }
+    is_new_ = false;
     if (bytes.size() < prefix || is_full()) return 0;
     const auto length = kafka::wire::Reader(bytes).int32();
     const auto size = static_cast<std::size_t>(length);
@@ -84,7 +93,7 @@ class KafkaInterpreter : public Interpreter {
   static bool is_tls(std::string_view bytes) { return bytes.starts_with("\x16\x03"); }
 
   static std::string_view what_it_speaks(std::string_view bytes) {
-    if (is_tls(bytes)) return "; it speaks TLS, which is not modelled";
+    if (is_tls(bytes)) return "; it speaks TLS, and the scenario has no [tls]";
     if (bytes.starts_with("GET ") || bytes.starts_with("POST")) return "; it speaks HTTP";
     return {};
   }
@@ -128,8 +137,10 @@ class KafkaInterpreter : public Interpreter {
     }
     if (!sasl_.admit(request->api_key)) {
       passage.hang_up =
-          format("it sent {} before SASL authentication, and this listener is SASL_PLAINTEXT",
-                 name_of(request->api_key));
+          !sasl_.failure().empty()
+              ? sasl_.failure()
+              : format("it sent {} before SASL authentication, and this listener is {}",
+                       name_of(request->api_key), uses_tls_ ? "SASL_SSL" : "SASL_PLAINTEXT");
       return true;
     }
     if (adapter_api(request->api_key) != nullptr) {
@@ -291,6 +302,8 @@ class KafkaInterpreter : public Interpreter {
   const kafka::Release release_;
   std::shared_ptr<BrokerSecurity> security_;
   kafka::SaslServer sasl_;
+  bool uses_tls_ = false;
+  bool is_new_ = true;  // Only the first bytes can be the announcement of TLS.
   Duration consumer_session_;
   Advertise advertise_;
   std::string client_;  // as it calls itself

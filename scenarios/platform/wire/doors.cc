@@ -15,6 +15,35 @@
 namespace logquake::scenario {
 namespace {
 
+/// For the listener that asks the least of a client.
+std::string kcat_example(const kafka::SecurityConfig& config) {
+  const auto listener = std::ranges::min(config.listeners, {}, [](const auto& each) {
+    return std::pair(each.uses_sasl, each.uses_tls);
+  });
+  std::string example = "kcat -b {host}:{port} -L";
+  if (listener.uses_sasl || listener.uses_tls)
+    example += format(" -X security.protocol={}{}", listener.uses_sasl ? "SASL_" : "",
+                      listener.uses_tls ? "SSL" : "PLAINTEXT");
+  if (listener.uses_tls) example += " -X ssl.ca.location={tls}/ca.pem";
+  if (listener.needs_certificate)
+    example += " -X ssl.certificate.location={tls}/client.pem -X ssl.key.location={tls}/client.pem";
+  if (listener.uses_sasl)
+    example += format(" -X sasl.mechanism={} -X sasl.username=NAME -X sasl.password=...",
+                      config.mechanisms.begin()->first);
+  return example;
+}
+
+TlsPort tls_port_of(const kafka::SecurityConfig& config) {
+  TlsPort port{.needs_certificate = true};
+  for (const auto& listener : config.listeners) {
+    if (!listener.uses_tls) continue;
+    port.has_listener = true;
+    port.asks_for_certificate |= listener.asks_for_certificate;
+    port.needs_certificate &= listener.needs_certificate;
+  }
+  return port.has_listener ? port : TlsPort();
+}
+
 Door kafka_door(const sim::Address& broker, int number, const KafkaPlan& plan,
                 const std::shared_ptr<ClusterSecurity>& shared) {
   const auto properties = plan.properties_of_broker(number);
@@ -22,16 +51,13 @@ Door kafka_door(const sim::Address& broker, int number, const KafkaPlan& plan,
   const auto session_ms =
       parse_number<int>(properties.values()["group.consumer.session.timeout.ms"]);
   const Duration session = session_ms ? *session_ms * 1ms : default_consumer_session;
-  std::string example = "kcat -b {host}:{port} -L";
-  if (const auto& config = security->config(); !config.allows_anonymous) {
-    example += format(
-        " -X security.protocol=SASL_PLAINTEXT -X sasl.mechanism={} -X sasl.username=NAME -X "
-        "sasl.password=...",
-        config.mechanisms.begin()->first);
-  }
-  return {broker, "kafka", 9092,
-          std::bind_front(secured_kafka_interpreter, plan.cluster.release, security, session),
-          example};
+  return {.inside = broker,
+          .protocol = "kafka",
+          .usual_port = 9092,
+          .interpreter =
+              std::bind_front(secured_kafka_interpreter, plan.cluster.release, security, session),
+          .example = kcat_example(security->config()),
+          .tls = tls_port_of(security->config())};
 }
 
 auto http_door_of(const std::string& node, bool takes_any_type) {

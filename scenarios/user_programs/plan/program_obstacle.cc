@@ -1,6 +1,6 @@
 #include "scenarios/user_programs/plan/program_obstacle.h"
 
-#include "loader/protocol.h"
+#include "harness/programs/program_host.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 
@@ -25,6 +25,11 @@ ProgramObstacle obstacle_in_frame(std::string_view bytes) {
     name = bytes.substr(0, open);
     detail = bytes.substr(open + 2, bytes.size() - open - 3);
   }
+  if (name.starts_with(failed_tls_prefix))
+    return {.kind = ProgramObstacle::Kind::protocol,
+            .reason = ProgramObstacle::Reason::failed_tls,
+            .host = std::string(name.substr(failed_tls_prefix.size())),
+            .detail = format("TLS has failed: {}", detail)};
   constexpr std::string_view host_prefix = loader::unknown_host_prefix;
   if (!name.starts_with(host_prefix))
     return {.subject = std::string(name), .detail = std::string(detail)};

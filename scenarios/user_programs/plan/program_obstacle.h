@@ -23,6 +23,7 @@ struct ProgramObstacle {
     missing_server,  // the port is that of a server which the scenario could have
     tls,
     other_service,  // the request was not meant for the schema registry
+    failed_tls,
   };
 
   Kind kind = Kind::call;

@@ -35,6 +35,7 @@ class StubInterpreter : public Interpreter {
     const auto step = parser_.take(logquake::text_of(bytes));
     if (!step) {
       passage.hang_up = step.error().message;
+      if (logquake::text_of(bytes).starts_with('\x16')) passage.mismatch = Passage::Mismatch::tls;
       return 0;
     }
     if (step->expects_continue) passage.tell(view_of("HTTP/1.1 100 Continue\r\n\r\n"));
@@ -57,8 +58,7 @@ class MailInterpreter : public Interpreter {
   std::size_t on_bytes(ByteView bytes, Passage& passage) override {
     const auto text = logquake::text_of(bytes);
     if (!session_.is_in_message() && (text.starts_with('\x16') || text.starts_with("STARTTLS"))) {
-      passage.hang_up = "TLS is not simulated";
-      passage.mismatch = Passage::Mismatch::tls;
+      passage.hang_up = "the mail server has no TLS";
       return 0;
     }
     const auto end = text.find("\r\n");

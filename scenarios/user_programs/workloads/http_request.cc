@@ -25,7 +25,7 @@ Result<SentRequestParser::Step> SentRequestParser::take(std::string_view bytes) 
   if (!state_) {
     constexpr char tls_handshake = 0x16;
     if (bytes.starts_with(tls_handshake))
-      return Error{ErrorCode::invalid_argument, "TLS is not simulated; use an http:// URL"};
+      return Error{ErrorCode::invalid_argument, "expected HTTP, found TLS"};
     state_ = std::make_unique<State>();
     state_->parser.body_limit(std::uint64_t{16} << 20U);  // chosen: above a bulk request
     state_->parser.header_limit(std::uint32_t{64} << 10U);

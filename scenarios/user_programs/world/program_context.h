@@ -35,6 +35,7 @@ class ProgramContext {
   AddressBook addresses;
   ProgramNetwork network;
   StartOrder start_order;
+  std::optional<TlsFiles> tls;
   Duration start_patience;  // how long after healing a program waits for those in its `after`
   Phrase failure;           // why the run cannot be judged; all programs end then
   /// Set where the programs are real servers: what reads a connection that `node` has accepted.

@@ -74,12 +74,16 @@ std::string address_advice(const ProgramObstacle& obstacle) {
 std::string protocol_advice(const ProgramObstacle& obstacle) {
   const auto what = obstacle.text();
   if (obstacle.reason == ProgramObstacle::Reason::tls)
+    return what + ": add the line [tls] at the end of the scenario";
+  if (obstacle.reason == ProgramObstacle::Reason::failed_tls)
     return what +
-           ": turn TLS off in the client, as with security.protocol=PLAINTEXT or SASL_PLAINTEXT";
+           ": let the client use the files in /run/logquake-tls, or name your own in [tls], with a "
+           "`start` at which they are valid";
   if (obstacle.reason == ProgramObstacle::Reason::other_service)
     return what + ": if port 8081 is another service's, add ports = [8081] to its [[program]]";
   return what +
-         ": check that this client is meant to connect to that server, and without TLS; if so, try "
+         ": check that this client is meant to connect to that server, and with the right security "
+         "protocol; if so, try "
          "another version of the client or the server";
 }
 

@@ -30,7 +30,7 @@ TEST_F(FailedStart, ListsEveryObstacleOnceWithItsOwnAdvice) {
   EXPECT_TRUE(has(lines[0], R"(tolerate = ["io_uring_setup", "mknod"])")) << lines[0];
   EXPECT_TRUE(has(lines[1], R"(hosts = { "kafka.prod" = "broker-1" })")) << lines[1];
   EXPECT_TRUE(has(lines[2], "add ports = [6379]") && has(lines[2], "engine = \"postgres\""));
-  EXPECT_TRUE(has(lines[3], "turn TLS off")) << lines[3];
+  EXPECT_TRUE(has(lines[3], "add the line [tls]")) << lines[3];
   EXPECT_EQ(run.trouble().find("tolerate"), run.trouble().rfind("tolerate"));
 }
 

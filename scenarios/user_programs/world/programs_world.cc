@@ -20,12 +20,14 @@ namespace {
 class ProgramsWorld : public World {
  public:
   ProgramsWorld(const std::vector<ProgramPlan>& programs, const std::vector<HttpWorkload>& requests,
-                std::vector<Door> doors, Duration start_patience, Platform& platform)
+                std::vector<Door> doors, std::optional<TlsFiles> tls, Duration start_patience,
+                Platform& platform)
       : programs_(programs),
         requests_(requests),
         platform_(platform),
         context_(std::make_shared<ProgramContext>(platform.simulation, programs, std::move(doors),
                                                   start_patience)) {
+    context_->tls = std::move(tls);
     share_program_context(platform.simulation, context_);
     auto& injector = platform.simulation.injector();
     database::StatementFaults::install(platform.simulation);
@@ -150,10 +152,10 @@ class ProgramsWorld : public World {
 
 std::unique_ptr<World> programs_world(const std::vector<ProgramPlan>& programs,
                                       const std::vector<HttpWorkload>& requests,
-                                      std::vector<Door> doors, Duration start_patience,
-                                      Platform& platform) {
-  return std::make_unique<ProgramsWorld>(programs, requests, std::move(doors), start_patience,
-                                         platform);
+                                      std::vector<Door> doors, std::optional<TlsFiles> tls,
+                                      Duration start_patience, Platform& platform) {
+  return std::make_unique<ProgramsWorld>(programs, requests, std::move(doors), std::move(tls),
+                                         start_patience, platform);
 }
 
 }  // namespace logquake::scenario

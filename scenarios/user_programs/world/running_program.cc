@@ -93,6 +93,13 @@ ProgramLaunch RunningProgram::launch() const {
   launch.mounts = program_.mounts;
   launch.volumes = program_.volumes;
   launch.shares_start_up = shares_start_up_;
+  if (context_.tls)
+    launch.tls = {*context_.tls, [this](std::uint32_t address, std::uint16_t port) {
+                    const auto to = context_.addresses.find(program_, address, port);
+                    return to && to->door != nullptr
+                               ? std::optional(std::pair(to->address.host, to->door->tls))
+                               : std::nullopt;
+                  }};
   disk_.prepare(launch);
   return launch;
 }
