@@ -60,11 +60,13 @@ class Play : public ::testing::Test {
   }
   Json work(Duration length) { return call("work", {{"ns", length.count()}}); }
 
+  static std::string english(const Json& text) { return text.is_array() ? text.at(0) : text; }
+
   /// What the console prints for it.
   std::string typed(const std::string& step, Duration wait = 8s) {
     std::string printed;
     for (const auto& frame : {call("step", {{"words", step}}), work(wait)}) {
-      for (const auto& refusal : frame["refusals"]) printed += refusal.get<std::string>();
+      for (const auto& refusal : frame["refusals"]) printed += english(refusal);
       for (const auto& fact : frame["facts"]) {
         if (fact.value("kind", "") == "workload.command-ran")
           printed += fact["fields"]["printed"].get<std::string>();
@@ -79,7 +81,7 @@ class Play : public ::testing::Test {
 
   std::string refusal_of(const SharedRun& run) {
     const auto scenario = scenario_of(run, catalog_);
-    return scenario ? "" : scenario.error().message;
+    return scenario ? "" : scenario.error().message.text();
   }
 
   Catalog catalog_;
@@ -116,12 +118,30 @@ TEST_F(Play, TimeIsDraggedBackIntoAStep) {
   EXPECT_EQ(picture_at(earlier, until), picture_at(whole, until));
 }
 
+TEST_F(Play, RefusesCommandsAndSettingsInKorean) {
+  const auto korean = [](const Json& text) { return text.at(1).get<std::string>(); };
+  const auto refusal = [&](const std::string& command) {
+    return korean(call("step", {{"words", "shell operator: " + command}})["refusals"].at(0));
+  };
+  const auto kraft = preset("kraft");
+
+  EXPECT_PRED_FORMAT2(IsSubstring, "알 수 없는 키입니다. \"brokers\"",
+                      korean(start(kraft, {}, {"cluster.brokerz=3"})["error"]));
+  EXPECT_PRED_FORMAT2(IsSubstring, "정수",
+                      korean(start(kraft, {}, {"cluster.brokers=many"})["error"]));
+  EXPECT_PRED_FORMAT2(IsSubstring, "TOML이 아닙니다", korean(start("[cluster")["error"]));
+  start(kraft);
+  EXPECT_PRED_FORMAT2(IsSubstring, "kafka-topicz 도구가 없습니다",
+                      refusal("kafka-topicz.sh --list"));
+  EXPECT_PRED_FORMAT2(IsSubstring, "따옴표", refusal("kafka-topics.sh --topic 'a"));
+}
+
 TEST_F(Play, AStepThatAChangedSettingRulesOutIsReported) {
   const auto frame =
       start(preset("kraft"), {"kill controller-3", "work 1s"}, {"cluster.controllers=2"});
 
   EXPECT_EQ(frame["steps"], Json({"work 1s"}));
-  EXPECT_PRED_FORMAT2(IsSubstring, "controller-3", frame["refusals"].at(0).get<std::string>());
+  EXPECT_PRED_FORMAT2(IsSubstring, "controller-3", english(frame["refusals"].at(0)));
 }
 
 TEST_F(Play, ReportsTheEndOfANetworkFault) {
@@ -289,7 +309,9 @@ TEST_F(Play, ALinkStartsNoProgramAndReadsNoFile) {
 }
 
 TEST_F(Play, ALinkBeyondItsLimitsIsRefused) {
-  const auto refusal = [](const std::string& link) { return parse_run_link(link).error().message; };
+  const auto refusal = [](const std::string& link) {
+    return parse_run_link(link).error().message.text();
+  };
   const auto link_of = [](const std::string& json) {
     return "#run=" + to_base64(to_bytes(report::deflated(json)));
   };
@@ -317,7 +339,7 @@ TEST_F(Play, ALessonTakesOnlyItsOwnSettingsAndShowsWhatAFixCosts) {
   EXPECT_EQ(fields[0]["value"], "1");
   EXPECT_PRED_FORMAT2(
       IsSubstring, "does not let you change",
-      call("lesson_run", {{"name", "7"}, {"set", {"workload.0.every=1h"}}}).value("error", ""));
+      english(call("lesson_run", {{"name", "7"}, {"set", {"workload.0.every=1h"}}})["error"]));
 
   const auto fixed =
       call("lesson_run", {{"name", "7"}, {"set", {"workload.0.properties/acks=all"}}});

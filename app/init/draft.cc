@@ -141,7 +141,7 @@ void Draft::note(std::vector<std::string>& lines, const std::string& line) {
 
 std::string Draft::described(const Problem& problem) const {
   auto text = captured(
-      problem.message,
+      problem.message.text(),
       R"(^(?:\w+(?:\.\d+)?\.(?:json|properties|sql|my_cnf|postgresql_conf|zoo_cfg): )?(.*))");
   text = report::Secrets().hide(text);
   if (problem.file != file_) text = format("{}:{}: {}", problem.file, problem.place.line, text);

@@ -104,7 +104,8 @@ Result<Scenario> read_patched_copy(const Scenario& scenario, const Patch& patch)
       load_scenario(copy.path_of(folder / name).string(), *scenario.catalog,
                     {.sets = scenario.sets, .defects = scenario.overridden_defects}, problems);
   if (!read)
-    return Error{ErrorCode::invalid_argument, copy.without_root(problems.sorted().front().message)};
+    return Error{ErrorCode::invalid_argument,
+                 copy.without_root(problems.sorted().front().message.text())};
   copy.remove_root(read->document);
   return variant_of(scenario, without_bans(std::move(read->document)), {});
 }

@@ -218,7 +218,8 @@ class HuntArguments {
         notice_swarm_overrides(*scenario, settings_.sets, problems);
         for (auto notice : problems.notices()) {
           notice.message = "notice: " + notice.message;
-          if (printed.insert(name + notice.message).second) print_error(to_string(notice) + "\n");
+          if (printed.insert(name + notice.message.text()).second)
+            print_error(to_string(notice) + "\n");
         }
         const auto masked = scenario->sets.begin() + std::ssize(settings_.sets);
         asked.varied.emplace_back(masked, masked + std::ssize(values));

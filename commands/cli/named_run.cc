@@ -159,7 +159,7 @@ std::optional<NamedRun> served_run(const std::string& session, const Catalog& ca
 std::optional<NamedRun> run_of_link(std::string_view command, const std::string& link,
                                     const Catalog& catalog) {
   const auto shared = parse_run_link(link);
-  auto scenario = shared ? scenario_of(*shared, catalog) : Result<Scenario>(shared.error());
+  auto scenario = shared ? scenario_of(*shared, catalog) : Checked<Scenario>(shared.error());
   if (!scenario) {
     bad_input(format("{}: {}", command, scenario.error().message));
     return std::nullopt;

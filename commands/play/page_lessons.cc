@@ -69,7 +69,7 @@ PageLessons::PageLessons(const Catalog& catalog) : catalog_(catalog) {
 
 const ShelvedLesson& PageLessons::lesson_named(const std::string& name) const {
   const auto* lesson = find_lesson(shelf_, name);
-  if (lesson == nullptr) throw std::invalid_argument(format("there is no lesson \"{}\"", name));
+  if (lesson == nullptr) throw InvalidInput(Phrase("there is no lesson \"{}\"", name));
   return *lesson;
 }
 
@@ -124,8 +124,8 @@ std::string PageLessons::run_json(const std::string& name, const Attempt& attemp
       or_throw(untrusted_scenario(attempt.toml.value_or(unchanged.toml()), attempt.sets, catalog_));
   const auto repair = repair_of(unchanged.document, scenario.document, lesson.may_change);
   if (!repair.foreign.empty()) {
-    throw std::invalid_argument(
-        format("this lesson does not let you change {}", repair.foreign.front().what));
+    throw InvalidInput(
+        Phrase("this lesson does not let you change {}", repair.foreign.front().what));
   }
 
   StationLookout lookout(lesson.stations);

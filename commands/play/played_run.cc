@@ -10,6 +10,7 @@
 #include "harness/scenario/step.h"
 #include "harness/steps/json_request.h"
 #include "harness/steps/live_verdict.h"
+#include "reports/locales/phrase_json.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -84,18 +85,20 @@ void PlayedRun::work(Duration length) {
   if (run_.now() >= longest_played_run) finish();
 }
 
-std::string PlayedRun::step(const std::string& words) {
+Phrase PlayedRun::step(const std::string& words) {
   const auto step = read_step(words, *scenario_.setup, *scenario_.kit);
   if (step && run_.now() + step->length > longest_played_run)
-    return format("a run lasts at most {} minutes", longest_played_run / 1min);
+    return Phrase("a run lasts at most {} minutes", longest_played_run / 1min);
   if (step && step->kind == Step::Kind::fault) {
     look();
     casting_.note(words, feed_.film()->picture());
   }
   const auto result = run_.try_step(words);
+  // The two messages differ if a password was hidden.
+  if (!step && step.error().message == result.error().message) return step.error().message;
   if (!result) return result.error().message;
   look();
-  return result->status == StepStatus::failed ? result->message : "";
+  return result->status == StepStatus::failed ? result->message : std::string();
 }
 
 SharedRun PlayedRun::shared() const {
@@ -106,17 +109,20 @@ SharedRun PlayedRun::shared() const {
   return run;
 }
 
-std::string PlayedRun::frame_json(const std::string& refusal) {
+std::string PlayedRun::frame_json(const Phrase& refusal) {
   if (!refusal.empty()) skipped_.push_back(refusal);
   auto roles = OrderedJson::object();
   for (const auto& [node, role] : casting_.roles())
     roles[node] = {{"group", role.group}, {"rank", role.rank}};
+  auto refusals = OrderedJson::array();
+  for (const auto& each : std::exchange(skipped_, {}))
+    refusals.push_back(report::bilingual_json(each));
   const OrderedJson head{{"began_ns", began_.time_since_epoch().count()},
                          {"now_ns", simulation_->now().time_since_epoch().count()},
                          {"running", run_.goes_on()},
                          {"steps", shared().steps},
                          {"roles", roles},
-                         {"refusals", std::exchange(skipped_, {})}};
+                         {"refusals", refusals}};
   return with_raw_field(head, "facts", feed_.take_json());
 }
 

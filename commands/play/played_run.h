@@ -27,11 +27,11 @@ class PlayedRun {
 
   void work(Duration length);
   /// Returns why it had no effect; empty if it had.
-  std::string step(const std::string& words);
+  Phrase step(const std::string& words);
   /// Draws and judges the present instant.
   void look();
   /// Returns the clock, the steps, and the events and pictures since the last call.
-  std::string frame_json(const std::string& refusal = {});
+  std::string frame_json(const Phrase& refusal = {});
   /// Provisional while the run goes on.
   std::string verdict_json();
   /// For the comparison of the picture with the state that property tests read.
@@ -52,7 +52,7 @@ class PlayedRun {
   SteppedRun run_;
   std::size_t own_steps_;  // that the scenario has
   Instant began_;
-  std::vector<std::string> skipped_;
+  std::vector<Phrase> skipped_;
 };
 
 /// A verdict as the page shows it: with what to do about each harm, and the fingerprint if it is final.

@@ -8,6 +8,7 @@
 #include "commands/play/played_run.h"
 #include "harness/run/runner.h"
 #include "harness/steps/json_request.h"
+#include "reports/locales/phrase_json.h"
 #include "sim/base/format.h"
 #include "sim/base/text.h"
 
@@ -47,6 +48,8 @@ std::string Playground::reply_to(std::string_view line) {
     if (call == "lessons" || call == "lesson" || call == "lesson_run")
       return about_lessons(call, request);
     return about_run(call, request);
+  } catch (const InvalidInput& refusal) {
+    return printed_json(OrderedJson{{"error", report::bilingual_json(refusal.why())}});
   } catch (const std::invalid_argument& refusal) {
     return printed_json(OrderedJson{{"error", refusal.what()}});
   }
@@ -54,7 +57,7 @@ std::string Playground::reply_to(std::string_view line) {
 
 std::string Playground::start(const JsonRequest& request) {
   const auto seed = parse_number<std::uint64_t>(request.text("seed"));
-  if (!seed) throw std::invalid_argument("seed: expected a whole number from 0 on");
+  if (!seed) throw InvalidInput(Phrase("seed: expected a whole number from 0 on"));
   SharedRun run{{}, request.text("toml"), request.texts("set"), *seed, request.texts("steps")};
   PlayedRun::Options options{.length = nanoseconds_in(request, "length_ns")};
   if (request.has("until_ns")) options.until = Instant(nanoseconds_in(request, "until_ns"));
@@ -67,7 +70,7 @@ std::string Playground::start(const JsonRequest& request) {
 }
 
 std::string Playground::about_run(const std::string& call, const JsonRequest& request) {
-  if (!run_) throw std::invalid_argument("there is no run: reload the page");
+  if (!run_) throw InvalidInput(Phrase("there is no run: reload the page"));
   if (call == "verdict") return run_->verdict_json();
   if (call == "state") return run_->state_json();
   if (call == "step") return run_->frame_json(run_->step(request.text("words")));

@@ -23,8 +23,6 @@ namespace {
 
 constexpr std::string_view link_mark = "#run=";
 
-Error bad_link(std::string why) { return {ErrorCode::invalid_argument, std::move(why)}; }
-
 /// Returns the text after the mark, or nothing. Some chats escape the `#`.
 std::optional<std::string_view> after_link_mark(std::string_view link) {
   for (const std::string_view mark : {link_mark, std::string_view("%23run=")}) {
@@ -53,14 +51,14 @@ std::optional<Bytes> from_url_base64(std::string_view pasted) {
   return from_base64(text);
 }
 
-Result<std::string> inflated_link(const Bytes& packed) {
+Checked<std::string> inflated_link(const Bytes& packed) {
   std::string json(largest_link_json, '\0');
   uLongf size = json.size();
   const int outcome = uncompress(reinterpret_cast<Bytef*>(json.data()), &size,
                                  reinterpret_cast<const Bytef*>(packed.data()), packed.size());
   if (outcome == Z_BUF_ERROR && size == json.size())
-    return bad_link(format("the link holds more than {} KB", largest_link_json >> 10));
-  if (outcome != Z_OK) return bad_link("the link is damaged or cut off: copy it again");
+    return refused(Phrase("the link holds more than {} KB", largest_link_json >> 10));
+  if (outcome != Z_OK) return refused(Phrase("the link is damaged or cut off: copy it again"));
   json.resize(size);
   return json;
 }
@@ -82,10 +80,10 @@ std::string forbidden_key_in(const Value& document) {
   return {};
 }
 
-Result<Scenario> scenario_in_memory(Value document, const Catalog& catalog) {
+Checked<Scenario> scenario_in_memory(Value document, const Catalog& catalog) {
   Problems problems("scenario.toml");
   auto scenario = read_scenario(std::move(document), "scenario.toml", catalog, {}, problems);
-  if (!scenario) return bad_link(problems.to_text());
+  if (!scenario) return refused(problems.to_phrase());
   record_notices(*scenario, problems);
   return std::move(*scenario);
 }
@@ -94,7 +92,7 @@ Result<Scenario> scenario_in_memory(Value document, const Catalog& catalog) {
 
 bool is_run_link(std::string_view text) { return after_link_mark(text).has_value(); }
 
-Result<std::string> run_link(const SharedRun& run) {
+Checked<std::string> run_link(const SharedRun& run) {
   const auto json = printed_json(OrderedJson{{"version", run.version},
                                              {"defaults", current_defaults},
                                              {"toml", run.toml},
@@ -109,15 +107,15 @@ Result<std::string> run_link(const SharedRun& run) {
   std::ranges::replace(text, '/', '_');
   if (text.size() > longest_link || json.size() > largest_link_json ||
       run.steps.size() > most_link_steps)
-    return bad_link("this run is too large for a link: export its scenario instead");
+    return refused(Phrase("this run is too large for a link: export its scenario instead"));
   return std::string(link_mark) + text;
 }
 
-Result<SharedRun> parse_run_link(std::string_view link) {
-  if (!is_run_link(link)) return bad_link(format("expected a link with \"{}\"", link_mark));
+Checked<SharedRun> parse_run_link(std::string_view link) {
+  if (!is_run_link(link)) return refused(Phrase("expected a link with \"{}\"", link_mark));
   link = *after_link_mark(link);
   if (link.size() > longest_link)
-    return bad_link(format("the link is longer than {} KB", longest_link >> 10));
+    return refused(Phrase("the link is longer than {} KB", longest_link >> 10));
   const auto packed = from_url_base64(link);
   const auto json = inflated_link(packed.value_or(Bytes()));
   if (!json) return json.error();
@@ -129,40 +127,41 @@ Result<SharedRun> parse_run_link(std::string_view link) {
     if (!fields.has("defaults"))
       run.toml.insert(0, format("{} = \"{}\"\n", defaults_key, former_defaults));
     if (run.steps.size() > most_link_steps)
-      return bad_link(format("the link has more than {} steps", most_link_steps));
+      return refused(Phrase("the link has more than {} steps", most_link_steps));
     return run;
   } catch (const std::invalid_argument& refusal) {
-    return bad_link(format("the link is not one of the playground: {}", refusal.what()));
+    return refused(Phrase("the link is not one of the playground: {}", refusal.what()));
   }
 }
 
-Result<Scenario> untrusted_scenario(const std::string& toml, const std::vector<std::string>& sets,
-                                    const Catalog& catalog) {
+Checked<Scenario> untrusted_scenario(const std::string& toml, const std::vector<std::string>& sets,
+                                     const Catalog& catalog) {
   Problems problems("scenario.toml");
   auto document = parse_document(toml, problems);
-  if (!document) return bad_link(report::Secrets({toml}).hide(problems.to_text()));
+  if (!document) return refused(report::Secrets({toml}).hide(problems.to_phrase()));
   for (const auto& set : sets) {
     const auto equals = set.find('=');
-    const auto trouble = equals == std::string::npos
-                             ? "expected KEY=VALUE"
-                             : assign(*document, set.substr(0, equals), set.substr(equals + 1));
+    const auto trouble =
+        equals == std::string::npos
+            ? Phrase("expected KEY=VALUE")
+            : Phrase(assign(*document, set.substr(0, equals), set.substr(equals + 1)));
     if (!trouble.empty())
-      return bad_link(secrets_of(*document, sets).hide(format("{}: {}", set, trouble)));
+      return refused(secrets_of(*document, sets).hide(Phrase("{}: {}", set, trouble)));
   }
   if (const auto key = forbidden_key_in(*document); !key.empty()) {
-    return bad_link(
-        format("{}: the playground starts no program and reads no file; `logquake run` takes this "
+    return refused(
+        Phrase("{}: the playground starts no program and reads no file; `logquake run` takes this "
                "scenario",
                key));
   }
   return scenario_in_memory(std::move(*document), catalog);
 }
 
-Result<Scenario> scenario_of(const SharedRun& run, const Catalog& catalog) {
+Checked<Scenario> scenario_of(const SharedRun& run, const Catalog& catalog) {
   const auto scenario = untrusted_scenario(run.toml, run.sets, catalog);
   if (!scenario) return scenario.error();
   auto document = stepped_document_of(*scenario, {.seed = run.seed, .settles = false});
-  if (!document) return document.error();
+  if (!document) return refused(document.error().message);
   auto& steps = document->find(steps_key)->elements();
   for (const auto& step : run.steps) steps.push_back(Value::of_text(step));
   auto stepped = scenario_in_memory(std::move(*document), catalog);
@@ -170,7 +169,7 @@ Result<Scenario> scenario_of(const SharedRun& run, const Catalog& catalog) {
   Duration length{};
   for (const auto& step : stepped->steps) length += step.length;
   if (length > longest_played_run)
-    return bad_link(format("the steps take longer than {} minutes", longest_played_run / 1min));
+    return refused(Phrase("the steps take longer than {} minutes", longest_played_run / 1min));
   return stepped;
 }
 

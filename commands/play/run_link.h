@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "harness/document/input_error.h"
 #include "harness/scenario/scenario.h"
 #include "sim/base/result.h"
 
@@ -30,17 +31,16 @@ struct SharedRun {
 };
 
 bool is_run_link(std::string_view text);
-/// "#run=...". Invariant: parse_run_link() of it is the same run. Errors: invalid_argument beyond the
-/// limits.
-Result<std::string> run_link(const SharedRun& run);
-/// Takes a whole address, or its end. Errors: invalid_argument.
-Result<SharedRun> parse_run_link(std::string_view link);
+/// "#run=...". Invariant: parse_run_link() of it is the same run. A run beyond the limits is refused.
+Checked<std::string> run_link(const SharedRun& run);
+/// Takes a whole address, or its end.
+Checked<SharedRun> parse_run_link(std::string_view link);
 
 /// A document from a page or a link, with the assignments. It reads no file, and refuses programs and
-/// real servers. Errors: invalid_argument.
-Result<Scenario> untrusted_scenario(const std::string& toml, const std::vector<std::string>& sets,
-                                    const Catalog& catalog);
+/// real servers.
+Checked<Scenario> untrusted_scenario(const std::string& toml, const std::vector<std::string>& sets,
+                                     const Catalog& catalog);
 /// The same with the run's steps: running it with the run's seed gives the page's fingerprint.
-Result<Scenario> scenario_of(const SharedRun& run, const Catalog& catalog);
+Checked<Scenario> scenario_of(const SharedRun& run, const Catalog& catalog);
 
 }  // namespace logquake::scenario

@@ -22,7 +22,7 @@ def worker(chromium: Page, address: str) -> Page:
 def test_has_the_native_fingerprint(worker: Page, native_address: str, name: str) -> None:
     request = {"call": "fingerprint", "name": name, "seed": 1}
     native = ask_simulator(native_address, "fingerprint", name=name, seed=1)
-    if name not in LESSONS and "starts no program" in native.get("error", ""):
+    if name not in LESSONS and "starts no program" in str(native.get("error")):
         pytest.skip("it needs a process or a journal")
     if name not in LESSONS and "\n[retriable_faults]" in (ROOT / f"scenarios/library/{name}.toml").read_text():
         pytest.skip("that table belongs to the system of users' programs")

@@ -162,7 +162,7 @@ std::optional<Cure> cure_for(std::string_view text, int number, bool is_said_bef
 /// A text that is no TOML: where and why, and how one may go on.
 struct Refusal {
   Place place;
-  std::string message;
+  Phrase message;
   std::optional<Cure> cure;
 };
 
@@ -177,9 +177,9 @@ std::optional<Value> parse(std::string_view text, const std::string& file, Refus
     refusal.cure =
         cure_for(text, refusal.place.line, message.find("redefine") != std::string::npos);
     const bool has_hint = refusal.cure && !refusal.cure->value.empty();
-    refusal.message =
-        format("not TOML: {}{}", message,
-               has_hint ? format("; write {} = {}", refusal.cure->key, refusal.cure->value) : "");
+    refusal.message = Phrase("not TOML: {}", message);
+    if (has_hint)
+      refusal.message += Phrase("; write {} = {}", refusal.cure->key, refusal.cure->value);
     return std::nullopt;
   }
 }
@@ -223,26 +223,26 @@ std::optional<std::string> read_text_file(const std::string& path, Problems& pro
                                           std::size_t most_bytes) {
   struct stat status {};
   if (::stat(path.c_str(), &status) != 0) {
-    problems.add({}, format("cannot be read: {}", std::strerror(errno)));
+    problems.add({}, Phrase("cannot be read: {}", std::strerror(errno)));
     return std::nullopt;
   }
   if (S_ISDIR(status.st_mode)) {
-    problems.add({}, "expected a scenario file, found a directory");
+    problems.add({}, Phrase("expected a scenario file, found a directory"));
     return std::nullopt;
   }
   if (!S_ISREG(status.st_mode)) {
-    problems.add({}, "expected a scenario file, found a device or a pipe");
+    problems.add({}, Phrase("expected a scenario file, found a device or a pipe"));
     return std::nullopt;
   }
   if (static_cast<std::uint64_t>(status.st_size) > most_bytes) {
-    problems.add({}, format("expected at most {} bytes, found {}", most_bytes, status.st_size));
+    problems.add({}, Phrase("expected at most {} bytes, found {}", most_bytes, status.st_size));
     return std::nullopt;
   }
   std::ifstream file(path, std::ios::binary);
   std::ostringstream text;
   text << file.rdbuf();
   if (!file) {
-    problems.add({}, format("cannot be read: {}", std::strerror(errno)));
+    problems.add({}, Phrase("cannot be read: {}", std::strerror(errno)));
     return std::nullopt;
   }
   return without_utf16(std::move(text).str());

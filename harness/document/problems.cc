@@ -35,6 +35,18 @@ std::string one_line(const std::string& message) {
   return line;
 }
 
+/// Returns the phrase itself if `text` is its text, so that it can still be translated.
+Phrase rewritten(const Phrase& phrase, std::string text) {
+  return phrase == text ? phrase : Phrase(std::move(text));
+}
+
+Phrase with_place(const Problem& problem) {
+  const auto& [line, column] = problem.place;
+  return (line == 0 ? format("{}: ", problem.file)
+                    : format("{}:{}:{}: ", problem.file, line, column)) +
+         problem.message;
+}
+
 std::vector<Problem> by_place(std::vector<Problem> problems, const std::string& own_file) {
   const auto key = [&own_file](const Problem& problem) {
     return std::tuple(problem.file != own_file, std::string_view(problem.file), problem.place);
@@ -47,31 +59,27 @@ std::vector<Problem> by_place(std::vector<Problem> problems, const std::string& 
 
 }  // namespace
 
-std::string to_string(const Problem& problem) {
-  if (problem.place.line == 0) return format("{}: {}", problem.file, problem.message);
-  return format("{}:{}:{}: {}", problem.file, problem.place.line, problem.place.column,
-                problem.message);
-}
+std::string to_string(const Problem& problem) { return with_place(problem); }
 
-void Problems::add(Place place, const std::string& message, ProblemCause cause) {
+void Problems::add(Place place, const Phrase& message, ProblemCause cause) {
   add_in(file_, place, message, std::move(cause));
 }
 
-void Problems::add_in(const std::string& file, Place place, const std::string& message,
+void Problems::add_in(const std::string& file, Place place, const Phrase& message,
                       ProblemCause cause) {
   if (problems_.size() == most) {
     ++left_out_;
   } else {
     cause.detail = one_line(cause.detail);
-    problems_.push_back({file, place, one_line(message), std::move(cause)});
+    problems_.push_back({file, place, rewritten(message, one_line(message)), std::move(cause)});
   }
 }
 
-void Problems::notice(Place place, const std::string& message) { notice_in(file_, place, message); }
+void Problems::notice(Place place, const Phrase& message) { notice_in(file_, place, message); }
 
-void Problems::notice_in(const std::string& file, Place place, const std::string& message,
+void Problems::notice_in(const std::string& file, Place place, const Phrase& message,
                          ProblemCause cause) {
-  Problem notice{file, place, one_line(message), std::move(cause)};
+  Problem notice{file, place, rewritten(message, one_line(message)), std::move(cause)};
   const bool is_known = std::any_of(notices_.begin(), notices_.end(), [&notice](const auto& other) {
     return other.message == notice.message;
   });
@@ -106,7 +114,7 @@ void Problems::take(const Problems& others, bool they_fail) {
 void Problems::reword(const std::function<std::string(const std::string&)>& change) {
   for (auto* list : {&problems_, &notices_}) {
     for (auto& problem : *list) {
-      problem.message = change(problem.message);
+      problem.message = rewritten(problem.message, change(problem.message));
       problem.cause.detail = change(problem.cause.detail);
     }
   }
@@ -114,10 +122,11 @@ void Problems::reword(const std::function<std::string(const std::string&)>& chan
 
 std::vector<Problem> Problems::sorted() const { return by_place(problems_, file_); }
 
-std::string Problems::to_text() const {
-  std::string text;
-  for (const auto& problem : sorted()) text += to_string(problem) + "\n";
-  if (left_out_ > 0) text += format("{}: and {} more problems\n", file_, left_out_);
+Phrase Problems::to_phrase() const {
+  Phrase text;
+  for (const auto& problem : sorted()) text += with_place(problem) + std::string("\n");
+  if (left_out_ > 0)
+    text += Phrase("{}: and {} more problems", file_, left_out_) + std::string("\n");
   return text;
 }
 

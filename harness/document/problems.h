@@ -8,6 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/base/phrase.h"
+
 namespace logquake::scenario {
 
 /// Where something stands in a file, both counted from 1; zero where the file as a whole is meant.
@@ -45,7 +47,7 @@ struct ProblemCause {
 struct Problem {
   std::string file;
   Place place;
-  std::string message;  // "faults.intensity: expected a ratio such as \"1/4\", found \"much\""
+  Phrase message;  // "faults.intensity: expected a ratio such as \"1/4\", found \"much\""
   ProblemCause cause{};
 };
 
@@ -59,17 +61,16 @@ class Problems {
 
   /// At most `most` are kept (chosen: a screen): the rest are counted. Each becomes one line of
   /// bounded length.
-  void add(Place place, const std::string& message, ProblemCause cause = {});
+  void add(Place place, const Phrase& message, ProblemCause cause = {});
   /// The same in another file, which the scenario names.
-  void add_in(const std::string& file, Place place, const std::string& message,
-              ProblemCause cause = {});
+  void add_in(const std::string& file, Place place, const Phrase& message, ProblemCause cause = {});
   /// Something that a person should know and that does not fail the file: a setting without effect
   /// here, a default with consequences. The same words are kept once. Results repeat it.
-  void notice(Place place, const std::string& message);
-  void notice_in(const std::string& file, Place place, const std::string& message,
+  void notice(Place place, const Phrase& message);
+  void notice_in(const std::string& file, Place place, const Phrase& message,
                  ProblemCause cause = {});
   /// A notice that results omit.
-  void inform(Place place, const std::string& message) {
+  void inform(Place place, const Phrase& message) {
     notice_in(file_, place, message, {.is_informative = true});
   }
   /// In the order of their places.
@@ -92,7 +93,8 @@ class Problems {
   /// In the order of their places, those of other files after the file's own.
   std::vector<Problem> sorted() const;
   /// One line each; the last line counts those left out.
-  std::string to_text() const;
+  Phrase to_phrase() const;
+  std::string to_text() const { return to_phrase(); }
 
   static constexpr std::size_t most = 50;
 

@@ -8,18 +8,24 @@
 #include "reports/secrets/secret_scan.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
+#include "sim/base/suggested.h"
 #include "sim/base/suggestion.h"
 #include "sim/base/text.h"
 
 namespace logquake::scenario {
 namespace {
 
-std::string range_phrase(std::int64_t low, std::int64_t high) {
+Phrase range_phrase(std::int64_t low, std::int64_t high) {
   if (high == std::numeric_limits<std::int64_t>::max()) {
-    if (low == std::numeric_limits<std::int64_t>::min()) return "a whole number";
-    return format("a whole number of at least {}", low);
+    if (low == std::numeric_limits<std::int64_t>::min()) return Phrase("a whole number");
+    return Phrase("a whole number of at least {}", low);
   }
-  return format("a whole number from {} to {}", low, high);
+  return Phrase("a whole number from {} to {}", low, high);
+}
+
+Phrase what_is(const Value& found) {
+  if (found.is(Value::Kind::list)) return Phrase("a list");
+  return found.is(Value::Kind::table) ? Phrase("a table") : Phrase(found_phrase(found));
 }
 
 /// "2min" and "1 second" say as clearly what they mean as "2m" and "1s".
@@ -60,12 +66,12 @@ bool is_beyond_counting(std::string_view text) {
 }
 
 /// The text in quotes, where without them it would be the number that was asked for.
-std::string unquoted_hint(const Value& found, std::int64_t low, std::int64_t high) {
+Phrase unquoted_hint(const Value& found, std::int64_t low, std::int64_t high) {
   if (!found.is(Value::Kind::text)) return {};
   const auto text = trimmed_value(found.text());
   const auto number = parse_number<std::int64_t>(text);
   if (!number || *number < low || *number > high) return {};
-  return format("; write it without quotes: {}", *number);
+  return Phrase("; write it without quotes: {}", *number);
 }
 
 /// What follows a table's head in TOML belongs to that table, which surprises people.
@@ -105,7 +111,7 @@ std::size_t PlacedText::offset_of(int line, int column) const {
   return std::min(offset + static_cast<std::size_t>(std::max(column, 1) - 1), text.size());
 }
 
-void PlacedText::add_problem(Problems& problems, std::size_t offset, const std::string& message,
+void PlacedText::add_problem(Problems& problems, std::size_t offset, const Phrase& message,
                              ProblemCause cause) const {
   const auto file = file_at(offset);
   problems.add_in(file.empty() ? problems.file() : file, place_at(offset), message,
@@ -138,13 +144,12 @@ const Value* TableReader::value(std::string_view key) {
   return table_->find(key);
 }
 
-const Value* TableReader::look_up(std::string_view key, std::string_view expected,
-                                  Value::Kind kind) {
+const Value* TableReader::look_up(std::string_view key, const Phrase& expected, Value::Kind kind) {
   const auto* found = value(key);
   if (found == nullptr || found->is(kind)) return found;
   // A password such as 1234 is no text, so nothing else would hide it.
   if (kind == Value::Kind::text && report::is_secret_name(path_of(key))) {
-    fail(key, format("expected {}, found a value without quotes", expected));
+    fail(key, Phrase("expected {}, found a value without quotes", expected));
   } else {
     fail_expected(key, expected);
   }
@@ -156,18 +161,18 @@ std::string TableReader::text(std::string_view key, std::string_view otherwise) 
 }
 
 std::optional<std::string> TableReader::optional_text(std::string_view key) {
-  const auto* found = look_up(key, "a text in quotes", Value::Kind::text);
+  const auto* found = look_up(key, Phrase("a text in quotes"), Value::Kind::text);
   if (found == nullptr) return std::nullopt;
   return found->text();
 }
 
 std::string TableReader::required_text(std::string_view key) {
-  if (value(key) == nullptr) fail(key, "missing; expected a text");
+  if (value(key) == nullptr) fail(key, Phrase("missing; expected a text"));
   return text(key);
 }
 
 PlacedText TableReader::placed_text(std::string_view key) {
-  const auto* found = look_up(key, "a text in quotes", Value::Kind::text);
+  const auto* found = look_up(key, Phrase("a text in quotes"), Value::Kind::text);
   if (found == nullptr) return {{}, place(), nullptr};
   return placed(*found);
 }
@@ -184,14 +189,13 @@ std::string TableReader::choice(std::string_view key, const std::vector<std::str
     // The parser spells 4.2 with 17 digits.
     auto shortest = format("{}", std::strtod(number->text().c_str(), nullptr));
     if (number->text() == shortest + ".0") shortest = number->text();
-    fail(key, format("unknown value {}; expected one of {}", shortest, quoted_list(choices)));
+    fail(key, Phrase("unknown value {}; expected one of {}", shortest, quoted_list(choices)));
     return std::string(otherwise);
   }
   const auto found = optional_text(key);
   if (!found) return std::string(otherwise);
   if (std::find(choices.begin(), choices.end(), *found) != choices.end()) return *found;
-  fail(key,
-       format("unknown value {}{}", found_phrase(*table_->find(key)), suggestion(*found, choices)));
+  fail(key, Phrase("unknown value {}{}", what_is(*table_->find(key)), suggested(*found, choices)));
   return std::string(otherwise);
 }
 
@@ -207,7 +211,7 @@ std::optional<std::int64_t> TableReader::optional_integer(std::string_view key, 
   if (found == nullptr) return std::nullopt;
   const bool is_whole = found->is(Value::Kind::integer);
   if (is_whole && found->integer() >= low && found->integer() <= high) return found->integer();
-  fail(key, format("expected {}, found {}{}", expected, found_phrase(*found),
+  fail(key, Phrase("expected {}, found {}{}", expected, what_is(*found),
                    unquoted_hint(*found, low, high)));
   return std::nullopt;
 }
@@ -222,7 +226,7 @@ bool TableReader::boolean(std::string_view key, bool otherwise) {
     if (text == "true" || text == "True" || text == "TRUE") return true;
     if (text == "false" || text == "False" || text == "FALSE") return false;
   }
-  fail_expected(key, "true or false");
+  fail_expected(key, Phrase("true or false"));
   return otherwise;
 }
 
@@ -231,11 +235,11 @@ Duration TableReader::duration(std::string_view key, Duration otherwise, Duratio
 }
 
 std::optional<Duration> TableReader::optional_duration(std::string_view key, Duration low) {
-  constexpr std::string_view expected = "a duration such as \"250ms\", \"30s\" or \"5m\"";
+  const auto expected = Phrase("a duration such as \"250ms\", \"30s\" or \"5m\"");
   const auto* found = value(key);
   if (found == nullptr) return std::nullopt;
   if (found->is(Value::Kind::integer) && found->integer() > 0) {
-    fail(key, format("expected {}, found {}; write \"{}s\" if seconds are meant", expected,
+    fail(key, Phrase("expected {}, found {}; write \"{}s\" if seconds are meant", expected,
                      found->integer(), found->integer()));
     return std::nullopt;
   }
@@ -246,23 +250,22 @@ std::optional<Duration> TableReader::optional_duration(std::string_view key, Dur
   const auto text = trimmed_value(found->text());
   const auto parsed = parse_signed_duration(text);
   if (!parsed && is_beyond_counting(text)) {
-    fail(key,
-         format("expected at most \"{}h\", found {}", Duration::max() / 1h, found_phrase(*found)));
+    fail(key, Phrase("expected at most \"{}h\", found {}", Duration::max() / 1h, what_is(*found)));
     return std::nullopt;
   }
   if (!parsed) {
     const bool lacks_unit = !text.empty() && text.find_first_not_of("0123456789") == text.npos;
-    fail(key, format("expected {}, found {}{}", expected, found_phrase(*found),
-                     lacks_unit ? format("; write \"{}s\" if seconds are meant", text) : ""));
+    fail(key, Phrase("expected {}, found {}{}", expected, what_is(*found),
+                     lacks_unit ? Phrase("; write \"{}s\" if seconds are meant", text) : Phrase()));
     return std::nullopt;
   }
   if (*parsed >= low) return *parsed;
-  fail_expected(key, format("a duration of at least \"{}\"", logquake::to_text(low)));
+  fail_expected(key, Phrase("a duration of at least \"{}\"", logquake::to_text(low)));
   return std::nullopt;
 }
 
 Ratio TableReader::ratio(std::string_view key, Ratio otherwise) {
-  constexpr std::string_view expected = "a ratio from \"0\" to \"1\" such as \"1/4\"";
+  const auto expected = Phrase("a ratio from \"0\" to \"1\" such as \"1/4\"");
   const auto* found = value(key);
   if (found == nullptr) return otherwise;
   if (found->is(Value::Kind::integer) && (found->integer() == 0 || found->integer() == 1)) {
@@ -294,7 +297,7 @@ std::vector<std::string> TableReader::texts(std::string_view key) {
       std::all_of(found->elements().begin(), found->elements().end(),
                   [](const Value& element) { return element.is(Value::Kind::text); });
   if (!all_texts) {
-    fail_expected(key, "a list of texts such as [\"a\", \"b\"]");
+    fail_expected(key, Phrase("a list of texts such as [\"a\", \"b\"]"));
     return texts;
   }
   for (const auto& element : found->elements()) texts.push_back(element.text());
@@ -302,14 +305,14 @@ std::vector<std::string> TableReader::texts(std::string_view key) {
 }
 
 std::optional<TableReader> TableReader::table(std::string_view key) {
-  const auto* found = look_up(key, format("a table, [{}]", path_of(key)), Value::Kind::table);
+  const auto* found = look_up(key, Phrase("a table, [{}]", path_of(key)), Value::Kind::table);
   if (found == nullptr) return std::nullopt;
   return std::optional<TableReader>(std::in_place, *found, path_of(key), *problems_);
 }
 
 std::vector<TableReader> TableReader::tables(std::string_view key) {
   std::vector<TableReader> readers;
-  const auto expected = format("a list of tables, [[{}]]", path_of(key));
+  const auto expected = Phrase("a list of tables, [[{}]]", path_of(key));
   const auto* found = look_up(key, expected, Value::Kind::list);
   if (found == nullptr) return readers;
   readers.reserve(found->elements().size());
@@ -338,14 +341,14 @@ std::string TableReader::path_of(std::string_view key) const {
   return path_.empty() ? std::string(key) : format("{}.{}", path_, key);
 }
 
-void TableReader::fail(std::string_view key, std::string message, ProblemCause cause) {
-  problems_->add(place_of(key), format("{}: {}", path_of(key), message), std::move(cause));
+void TableReader::fail(std::string_view key, const Phrase& message, ProblemCause cause) {
+  problems_->add(place_of(key), Phrase("{}: {}", path_of(key), message), std::move(cause));
 }
 
-void TableReader::fail_expected(std::string_view key, std::string_view expected) {
+void TableReader::fail_expected(std::string_view key, const Phrase& expected) {
   const auto* found = table_->find(key);
-  fail(key, format("expected {}, found {}", expected,
-                   found == nullptr ? "nothing" : found_phrase(*found)));
+  fail(key, Phrase("expected {}, found {}", expected,
+                   found == nullptr ? Phrase("nothing") : what_is(*found)));
 }
 
 void TableReader::finish() {
@@ -357,10 +360,10 @@ void TableReader::finish() {
     const bool is_misplaced = !path_.empty() && belongs_at_the_top(entry);
     problems_->add(
         entry.place,
-        format("{}: unknown key{}", path_of(entry.key),
+        Phrase("{}: unknown key{}", path_of(entry.key),
                is_misplaced
-                   ? format("; write {} at the top of the file, above the first [table]", entry.key)
-                   : suggestion(entry.key, known, most_listed_keys)));
+                   ? Phrase("; write {} at the top of the file, above the first [table]", entry.key)
+                   : suggested(entry.key, known, most_listed_keys)));
   }
   table_ = nullptr;
 }

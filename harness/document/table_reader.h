@@ -32,7 +32,7 @@ struct PlacedText {
   /// Where a line and a column of the text are in it, both counted from 1; columns count bytes.
   std::size_t offset_of(int line, int column) const;
   /// Adds a problem, or a notice, at the character at `offset`, in the file that has it.
-  void add_problem(Problems& problems, std::size_t offset, const std::string& message,
+  void add_problem(Problems& problems, std::size_t offset, const Phrase& message,
                    ProblemCause cause = {}) const;
   void add_notice(Problems& problems, std::size_t offset, const std::string& message,
                   ProblemCause cause = {}) const;
@@ -98,13 +98,13 @@ class TableReader {
   Problems& problems() { return *problems_; }
 
   /// Reports "FILE:LINE:COL: path.key: message".
-  void fail(std::string_view key, std::string message, ProblemCause cause = {});
-  void fail_expected(std::string_view key, std::string_view expected);
+  void fail(std::string_view key, const Phrase& message, ProblemCause cause = {});
+  void fail_expected(std::string_view key, const Phrase& expected);
   /// Reports the keys that nobody asked for; once.
   void finish();
 
  private:
-  const Value* look_up(std::string_view key, std::string_view expected, Value::Kind kind);
+  const Value* look_up(std::string_view key, const Phrase& expected, Value::Kind kind);
   std::string path_of(std::string_view key) const;
 
   const Value* table_;  // null when moved from

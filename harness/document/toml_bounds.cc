@@ -85,7 +85,7 @@ class Walk {
       case '{':
         parts_ = 1;
         if (++nesting_ > bounds_.nesting)
-          fail(format("expected at most {} nested brackets", bounds_.nesting));
+          fail(Phrase("expected at most {} nested brackets", bounds_.nesting));
         break;
       case ']':
       case '}':
@@ -94,7 +94,7 @@ class Walk {
         break;
       case '.':
         if (++parts_ > bounds_.key_parts)
-          fail(format("expected at most {} parts in a dotted key", bounds_.key_parts));
+          fail(Phrase("expected at most {} parts in a dotted key", bounds_.key_parts));
         break;
       case '=':
       case ',':
@@ -136,7 +136,7 @@ class Walk {
     at_ += length;
   }
 
-  void fail(std::string message) {
+  void fail(Phrase message) {
     if (!problem_) problem_ = Problem{file_, place_, std::move(message)};
   }
 

@@ -18,7 +18,7 @@
 namespace logquake::scenario {
 namespace {
 
-Error refused(std::string why) { return {ErrorCode::invalid_argument, std::move(why)}; }
+Error cannot_merge(std::string why) { return {ErrorCode::invalid_argument, std::move(why)}; }
 
 /// One shard, as its directory has it.
 struct ShardResult {
@@ -34,8 +34,9 @@ Result<ShardResult> read_shard(const std::string& directory) {
   auto text = read_hunt_file(directory, "hunt.jsonl");
   if (!text) return text.error();
   if (is_unfinished_hunt(directory)) {
-    return refused(format("{}: the hunt is unfinished: continue with `logquake hunt --resume {}`",
-                          directory, directory));
+    return cannot_merge(
+        format("{}: the hunt is unfinished: continue with `logquake hunt --resume {}`", directory,
+               directory));
   }
   // Earlier releases stored them in the clear.
   const auto secrets = secrets_of_hunt(directory);
@@ -169,17 +170,17 @@ Result<HuntReport> report_in(const std::string& directory) {
 }
 
 Result<HuntReport> merge_hunts(const MergeRequest& request) {
-  if (request.directories.empty()) return refused("expected directories of hunts");
+  if (request.directories.empty()) return cannot_merge("expected directories of hunts");
   std::vector<ShardResult> shards;
   for (const auto& directory : request.directories) {
     auto shard = read_shard(directory);
     if (!shard) return shard.error();
     shards.push_back(std::move(*shard));
   }
-  if (const auto trouble = trouble_among(shards); !trouble.empty()) return refused(trouble);
+  if (const auto trouble = trouble_among(shards); !trouble.empty()) return cannot_merge(trouble);
   const auto stop = first_failure_in(shards);
   for (const auto& shard : shards) {
-    if (const auto hole = hole_in(shard, stop); !hole.empty()) return refused(hole);
+    if (const auto hole = hole_in(shard, stop); !hole.empty()) return cannot_merge(hole);
   }
 
   auto campaign = shards.front().log.campaign;

@@ -39,7 +39,7 @@ void read_allowances(TableReader& table, Scenario& scenario) {
     const auto cause = text.substr(0, colon);
     const auto scope = colon == std::string::npos ? "" : text.substr(colon + 1);
     if (!can_be_allowed(cause) || (colon != std::string::npos && !is_scope(scope))) {
-      table.fail("allow", format("\"{}\": expected loss, divergence, outage or the cause that a "
+      table.fail("allow", Phrase("\"{}\": expected loss, divergence, outage or the cause that a "
                                  "result prints, as in \"kafka.acks-1:topic=orders\"",
                                  text));
       continue;

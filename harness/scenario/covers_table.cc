@@ -113,7 +113,7 @@ void check_covers(TableReader& root) {
     for (const auto& entry : covers_entries(root.table_value(), key)) {
       if (!is_gap(entry))
         root.problems().add(entry.place,
-                            format("covers.{}: expected a text, or a table with `text` and "
+                            Phrase("covers.{}: expected a text, or a table with `text` and "
                                    "optionally `part`, `setting` and the list `reads`",
                                    key));
     }
@@ -144,7 +144,9 @@ void record_notices(Scenario& scenario, const Problems& problems) {
   std::ranges::move(covers_texts(scenario.document, "guessed"), std::back_inserter(known));
   std::vector<std::string> texts;
   for (const auto& each : problems.notices()) {
-    const auto repeats = [&each](const std::string& gap) { return gap.ends_with(each.message); };
+    const auto repeats = [&each](const std::string& gap) {
+      return gap.ends_with(each.message.text());
+    };
     if (!each.cause.is_informative && std::ranges::none_of(known, repeats))
       texts.push_back(each.message);
   }

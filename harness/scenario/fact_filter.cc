@@ -5,7 +5,7 @@
 
 #include "sim/base/format.h"
 #include "sim/base/phrase.h"
-#include "sim/base/suggestion.h"
+#include "sim/base/suggested.h"
 
 namespace logquake::scenario {
 
@@ -40,7 +40,7 @@ std::string read_fact_kind(TableReader& table, const std::vector<std::string>& f
   if (table.has("fact") && !fact_kinds.empty() &&
       std::find(fact_kinds.begin(), fact_kinds.end(), kind) == fact_kinds.end())
     table.fail("fact",
-               format("no trace event of kind \"{}\"{}", kind, suggestion(kind, fact_kinds)));
+               Phrase("no trace event of kind \"{}\"{}", kind, suggested(kind, fact_kinds)));
   return kind;
 }
 
@@ -69,7 +69,8 @@ FactFilter read_fact_filter(TableReader& table, const std::vector<std::string>& 
       if (const auto text = printed_scalar(value)) {
         filter.where[entry.key].push_back(*text);
       } else {
-        where->fail_expected(entry.key, "a text, a whole number, true, false, or a list of them");
+        where->fail_expected(entry.key,
+                             Phrase("a text, a whole number, true, false, or a list of them"));
       }
     }
   }

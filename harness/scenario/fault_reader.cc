@@ -7,6 +7,7 @@
 
 #include "harness/scenario/fact_filter.h"
 #include "sim/base/format.h"
+#include "sim/base/suggested.h"
 #include "sim/base/suggestion.h"
 #include "sim/clock.h"
 
@@ -74,7 +75,7 @@ sim::FactMatch read_match(TableReader& on, const std::vector<std::string>& fact_
     if (const auto text = printed_scalar(entry.value)) {
       match.where[entry.key] = *text;
     } else {
-      where->fail_expected(entry.key, "a text, a whole number, true or false");
+      where->fail_expected(entry.key, Phrase("a text, a whole number, true or false"));
     }
   }
   return match;
@@ -112,7 +113,7 @@ class FieldReader {
   }
   void operator()(sim::field::Side name, std::vector<sim::Target>& side) {
     side = table_.texts(name);
-    if (side.empty()) table_.fail(name, "expected a list of nodes such as [\"broker-1\"]");
+    if (side.empty()) table_.fail(name, Phrase("expected a list of nodes such as [\"broker-1\"]"));
     for (const auto& target : side) judge(name, target);
   }
   void operator()(sim::field::MoreVictims name, std::vector<sim::Target>& nodes) {
@@ -142,7 +143,7 @@ class FieldReader {
   }
   void operator()(std::string_view name, sim::PathPattern& field) {
     field.glob = table_.text(name, field.glob);
-    if (field.glob.empty()) table_.fail(name, "expected a path such as \"data/*.log\"");
+    if (field.glob.empty()) table_.fail(name, Phrase("expected a path such as \"data/*.log\""));
   }
   void operator()(std::string_view name, sim::PowerFate& field) {
     std::vector<std::string> names;
@@ -159,18 +160,18 @@ class FieldReader {
   // Counts of bytes.
   void operator()(std::string_view name, std::int64_t& field) {
     constexpr std::int64_t most = 1'000'000'000'000;
-    if (!table_.has(name)) table_.fail(name, "missing; expected a whole number");
+    if (!table_.has(name)) table_.fail(name, Phrase("missing; expected a whole number"));
     field = table_.integer(name, 1, 1, most);
   }
   void operator()(std::string_view name, Ratio& field) {
-    if (!table_.has(name)) table_.fail(name, "missing; expected a chance such as \"1/50\"");
+    if (!table_.has(name)) table_.fail(name, Phrase("missing; expected a chance such as \"1/50\""));
     field = table_.ratio(name, Ratio{1, 1});
   }
   template <NamedEnum Choice>
   void operator()(std::string_view name, Choice& field) {
     std::vector<std::string> names;
     for (const auto each : every(Choice{})) names.emplace_back(name_of(each));
-    if (!table_.has(name)) table_.fail(name, format("missing; expected {}", quoted_list(names)));
+    if (!table_.has(name)) table_.fail(name, Phrase("missing; expected {}", quoted_list(names)));
     const auto chosen = table_.choice(name, names, name_of(field));
     for (const auto each : every(Choice{})) {
       if (name_of(each) == chosen) field = each;
@@ -188,14 +189,15 @@ class FieldReader {
                    std::string_view what, std::string& chosen) {
     if (!read_required(name, chosen) || known.empty()) return;
     if (std::find(known.begin(), known.end(), chosen) == known.end())
-      table_.fail(name, format("no {} \"{}\"{}", what, chosen, suggestion(chosen, known)));
+      table_.fail(name, Phrase("no {} \"{}\"{}", what, chosen, suggested(chosen, known)));
   }
   void judge(std::string_view name, const sim::Target& target) {
     if (const auto trouble = targets_.trouble_with(target); !trouble.empty())
       table_.fail(name, trouble);
   }
   void require_duration(std::string_view name) {
-    if (!table_.has(name)) table_.fail(name, "missing; expected a duration such as \"250ms\"");
+    if (!table_.has(name))
+      table_.fail(name, Phrase("missing; expected a duration such as \"250ms\""));
   }
   // How much slower, later or further: without it the fault is none. The fault itself says which of
   // them may not be negative.
@@ -257,7 +259,7 @@ std::optional<sim::Fault> read_fault(TableReader& step, const FaultTargets& targ
     step.know(key);
     if (!step.has(key)) continue;
     if (fault) {
-      step.fail(key, format("expected one fault per step, found also \"{}\"", sim::key_of(*fault)));
+      step.fail(key, Phrase("expected one fault per step, found also \"{}\"", sim::key_of(*fault)));
       continue;
     }
     fault = sim::fault_named(key);
@@ -280,10 +282,10 @@ sim::OnFact read_on_fact(TableReader on, const std::vector<std::string>& fact_ki
   trigger.from_boot = on.boolean("from_boot", false);
   trigger.until = on.optional_duration("until");
   if (trigger.until && *trigger.until <= trigger.since)
-    on.fail("until", "expected a time after `since`");
+    on.fail("until", Phrase("expected a time after `since`"));
   if (on.has("each")) {
     trigger.each = on.ratio("each", Ratio{1, 1});
-    if (trigger.each->numerator == 0) on.fail("each", "expected a chance above zero");
+    if (trigger.each->numerator == 0) on.fail("each", Phrase("expected a chance above zero"));
     trigger.occurrence = 0;  // a plan that was drawn already says which
   }
   trigger.occurrence =
@@ -304,16 +306,17 @@ std::optional<sim::Trigger> read_trigger(TableReader& step, const std::vector<in
                           .from_boot = true};
   found += step.has("during") ? 1 : 0;
   if (auto after = step.table("after")) {
-    if (earlier.empty()) step.fail("after", "the first step has no step before it");
+    if (earlier.empty()) step.fail("after", Phrase("the first step has no step before it"));
     sim::AfterStep reference;
     const auto problems_before = step.problems().size();
     reference.step = static_cast<int>(
         after->integer("step", 0, 0, earlier.empty() ? 0 : std::max(0, earlier.back())));
     if (!after->has("step")) {
-      after->fail("step", "missing; expected the number of an earlier step, counted from 0");
+      after->fail("step",
+                  Phrase("missing; expected the number of an earlier step, counted from 0"));
     } else if (!earlier.empty() && step.problems().size() == problems_before &&
                std::find(earlier.begin(), earlier.end(), reference.step) == earlier.end()) {
-      after->fail("step", format("no earlier step has the number {}", reference.step));
+      after->fail("step", Phrase("no earlier step has the number {}", reference.step));
     }
     reference.delay = after->duration("delay", Duration::zero());
     trigger = reference;
@@ -321,10 +324,10 @@ std::optional<sim::Trigger> read_trigger(TableReader& step, const std::vector<in
   found += step.has("after") ? 1 : 0;
   if (found == 0)
     step.problems().add(step.place(),
-                        format("{}: expected a trigger: at, on, during or after", step.path()));
+                        Phrase("{}: expected a trigger: at, on, during or after", step.path()));
   if (found > 1)
     step.problems().add(step.place(),
-                        format("{}: expected one of at, on, during and after", step.path()));
+                        Phrase("{}: expected one of at, on, during and after", step.path()));
   return found == 1 ? trigger : std::nullopt;
 }
 
@@ -352,7 +355,7 @@ std::optional<sim::FaultStep> read_fault_step(TableReader& step, std::vector<int
       if (near) hint = format("; did you mean \"{}\"?", *near);
     }
     if (hint.empty()) hint = format("; expected one of {}", quoted_list(keys));
-    step.problems().add(step.place(), format("{}: no fault in this step{}", step.path(), hint));
+    step.problems().add(step.place(), Phrase("{}: no fault in this step{}", step.path(), hint));
   }
   if (!trigger || !fault) return std::nullopt;
   return sim::FaultStep{*trigger, *fault, probability, number};

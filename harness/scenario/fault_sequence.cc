@@ -39,7 +39,7 @@ FaultSequence read_sequence(TableReader& table, const FaultTargets& targets) {
   }
   const auto* steps = table.value("steps");
   if (steps == nullptr || steps->elements().empty()) {
-    table.fail("steps", "expected a list of steps");
+    table.fail("steps", Phrase("expected a list of steps"));
     return sequence;
   }
   for (const auto& step : steps->elements()) {
@@ -133,7 +133,7 @@ SequenceStep read_sequence_step(Value value, const FaultTargets& targets,
   step.restart_after = table.optional_duration("restart_after");
   if (step.restart_after && step.fault && node_taken_down(step.fault->what).empty())
     table.fail("restart_after",
-               "expected a fault that takes its `node` down, such as process_crash");
+               Phrase("expected a fault that takes its `node` down, such as process_crash"));
   return step;
 }
 
@@ -194,7 +194,7 @@ void check_fault_sequences(TableReader& faults, const FaultTargets& targets,
   for (auto& table : faults.tables("sequence")) {
     const auto sequence = read_sequence(table, targets);
     if (!names.insert(sequence.name).second)
-      table.fail("name", "expected a name that no other sequence has");
+      table.fail("name", Phrase("expected a name that no other sequence has"));
     for (const auto& alternatives : sequence.steps) {
       for (const Value* step : alternatives) {
         const auto before = problems.size();

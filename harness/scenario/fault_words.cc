@@ -170,7 +170,7 @@ Result<std::vector<sim::Fault>> faults_in_words(std::string_view line, const Set
   const auto read = read_fault_step(reader, numbers, targets, fact_kinds_of(kit));
   reader.finish();
   if (!problems.empty() || !read) {
-    auto why = problems.sorted().front().message;
+    auto why = problems.sorted().front().message.text();
     if (why.starts_with(key + ".")) why.replace(0, key.size() + 1, verb + ": ");
     return Error{ErrorCode::invalid_argument, why};
   }

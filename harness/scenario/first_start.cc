@@ -8,7 +8,7 @@ namespace logquake::scenario {
 void check_first_start(TableReader& root) {
   const auto* value = root.value(first_start_key);
   if (value != nullptr && !value->is(Value::Kind::boolean) && value->text() != on_even_seeds)
-    root.fail_expected(first_start_key, format("true, false or \"{}\"", on_even_seeds));
+    root.fail_expected(first_start_key, Phrase("true, false or \"{}\"", on_even_seeds));
 }
 
 bool settle_by_default(Value& document) {

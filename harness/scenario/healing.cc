@@ -4,7 +4,7 @@
 
 #include "harness/document/table_reader.h"
 #include "sim/base/format.h"
-#include "sim/base/suggestion.h"
+#include "sim/base/suggested.h"
 #include "sim/injector.h"
 #include "sim/simulation.h"
 
@@ -33,7 +33,7 @@ Healing read_healing(TableReader& table, const FaultTargets& targets) {
   for (const auto& target : targets.nodes) nodes.push_back(target.node);
   for (const auto& node : table.texts("gone")) {
     if (std::find(nodes.begin(), nodes.end(), node) == nodes.end()) {
-      table.fail("gone", format("no node \"{}\"{}", node, suggestion(node, nodes)));
+      table.fail("gone", Phrase("no node \"{}\"{}", node, suggested(node, nodes)));
     } else {
       healing.gone.push_back(node);
     }

@@ -6,6 +6,7 @@
 #include "harness/scenario/real_servers.h"
 #include "harness/scenario/scenario.h"
 #include "sim/base/format.h"
+#include "sim/base/suggested.h"
 #include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
@@ -21,11 +22,11 @@ void report_unknown_keys(TableReader& root, std::vector<std::string> all_keys) {
     const auto is_it = [&entry](const Choice& key) { return key.name == entry.key; };
     if (std::any_of(common.begin(), common.end(), is_it)) continue;
     root.problems().add(entry.place,
-                        format("{}: unknown key{}", entry.key, suggestion(entry.key, all_keys, 0)));
+                        Phrase("{}: unknown key{}", entry.key, suggested(entry.key, all_keys, 0)));
     reported = true;
   }
   if (!reported) {
-    root.problems().add({1, 1}, format("nothing to simulate: expected one of the tables {}",
+    root.problems().add({1, 1}, Phrase("nothing to simulate: expected one of the tables {}",
                                        quoted_list(kit_keys)));
   }
 }
@@ -81,7 +82,7 @@ const Kit* choose_kit(TableReader& root, const Catalog& catalog) {
       if (chosen != nullptr && chosen->extends() == kit->name()) continue;
       if (chosen != nullptr && kit->extends() != chosen->name()) {
         root.fail(key.name,
-                  format("belongs to the plugin \"{}\", but \"{}\" belongs to the plugin \"{}\"",
+                  Phrase("belongs to the plugin \"{}\", but \"{}\" belongs to the plugin \"{}\"",
                          kit->name(), chosen_by, chosen->name()));
         return nullptr;
       }

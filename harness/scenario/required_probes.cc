@@ -4,7 +4,7 @@
 
 #include "harness/scenario/program_tables.h"
 #include "sim/base/format.h"
-#include "sim/base/suggestion.h"
+#include "sim/base/suggested.h"
 
 namespace logquake::scenario {
 namespace {
@@ -31,14 +31,14 @@ std::vector<std::string> read_required_probes(TableReader& table, const Kit& kit
     auto names = table.texts(key);
     for (const auto& name : names) {
       if (!contains(known, name) && !is_program_probe(name, programs))
-        table.fail(key, format("unknown probe \"{}\"{}", name, suggestion(name, known)));
+        table.fail(key, Phrase("unknown probe \"{}\"{}", name, suggested(name, known)));
     }
     return names;
   };
   const bool names_them = table.has("require");
   auto required = names_them ? names_in("require") : expected;
   if (names_them && table.has("except")) {
-    table.fail("except", "expected either require or except, found both");
+    table.fail("except", Phrase("expected either require or except, found both"));
   }
   const auto except = names_in("except");
   std::erase_if(required, [&](const auto& name) { return contains(except, name); });

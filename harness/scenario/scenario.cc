@@ -20,6 +20,7 @@
 #include "harness/scenario/first_start.h"
 #include "harness/scenario/scenario_reader.h"
 #include "harness/scenario/stored_defaults.h"
+#include "harness/scenario/tls_table.h"
 #include "reports/secrets/secret_scan.h"
 #include "sim/base/format.h"
 #include "sim/base/suggestion.h"
@@ -44,7 +45,7 @@ void apply(const Overrides& overrides, Value& document, Problems& problems,
   for (const auto& assignment : overrides.sets) {
     const auto equals = assignment.find('=');
     if (equals == std::string::npos) {
-      problems.add({}, format("--set {}: expected KEY=VALUE", assignment));
+      problems.add({}, Phrase("--set {}: expected KEY=VALUE", assignment));
       continue;
     }
     const auto key = assignment.substr(0, equals);
@@ -53,7 +54,7 @@ void apply(const Overrides& overrides, Value& document, Problems& problems,
       read_files();
     replaced.insert(key);
     const auto trouble = assign(document, key, assignment.substr(equals + 1));
-    if (!trouble.empty()) problems.add({}, format("--set {}", trouble));
+    if (!trouble.empty()) problems.add({}, Phrase("--set {}", trouble));
   }
   if (overrides.defects.empty()) return;
   std::vector<Value> names;
@@ -127,6 +128,7 @@ std::optional<Scenario> read(Value document, const std::string& asked_for, const
     const bool is_session = overrides.is_recorded && scenario.document.find(journal_key) != nullptr;
     if (overrides.is_verbatim || is_session) return;
     for (const auto& kit : catalog.kits()) kit->import_configuration(scenario.document, problems);
+    resolve_tls_paths(scenario.document, problems.file());
   };
   // Importing an effects file changes other tables, so one that --set replaces must not be read.
   if (std::ranges::any_of(overrides.sets,
@@ -235,6 +237,10 @@ std::vector<Choice> common_keys() {
       {"network",
        "[network]: latency_low and latency_high of a message (100us, 400us); pair_offset: the "
        "maximum of a constant extra latency for each pair of nodes"},
+      {"tls",
+       "[tls]: programs and the clients of `serve` can use TLS, with a test CA; optionally your "
+       "PEM files: certificate and key, of the servers or of a CA that issues theirs, and ca, "
+       "further CAs to trust"},
       {"defects", "bugs to inject, see `logquake list defects`"},
       {"workload", "[[workload]]: a workload, by type, see `logquake list workloads`"},
       {"fault", "[[fault]]: one step of the fault plan, see `logquake list faults`"},
@@ -353,9 +359,10 @@ std::optional<Scenario> load_scenario_text(const std::string& text, const std::s
     hide_secrets(problems, report::Secrets(std::vector<std::string_view>{text}));
   if (!document) {
     if (is_of_a_platform(name)) {
-      problems.add({},
-                   "this is not a scenario: a scenario is a .toml file, which can name files such "
-                   "as this one; `logquake init` writes one");
+      problems.add(
+          {},
+          Phrase("this is not a scenario: a scenario is a .toml file, which can name files such "
+                 "as this one; `logquake init` writes one"));
     }
     return std::nullopt;
   }

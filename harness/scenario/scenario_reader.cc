@@ -18,8 +18,10 @@
 #include "harness/scenario/start_time.h"
 #include "harness/scenario/step.h"
 #include "harness/scenario/stored_defaults.h"
+#include "harness/scenario/tls_table.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
+#include "sim/base/suggested.h"
 #include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
@@ -98,12 +100,14 @@ class Reader {
     check_first_start(root_);
     scenario_.start = read_start_time(root_);
     read_network();
+    check_tls_table(root_);
     if (const auto text = root_.optional_text("strategy")) {
       const auto strategy = sim::parse_strategy(*text);
       if (strategy) {
         scenario_.strategy = *strategy;
       } else {
-        root_.fail_expected("strategy", "\"fifo\", \"random\", \"random:20ms\" or \"pct:3:20ms\"");
+        root_.fail_expected("strategy",
+                            Phrase("\"fifo\", \"random\", \"random:20ms\" or \"pct:3:20ms\""));
       }
     }
     if (root_.has("max-events"))
@@ -115,7 +119,7 @@ class Reader {
     constexpr Duration most = 8760h;  // chosen: a year; no run of it would come to its end
     const auto found = root_.duration(key, otherwise, 1ms);
     if (found <= most) return found;
-    root_.fail_expected(key, format("a duration of at most \"{}h\"", most / 1h));
+    root_.fail_expected(key, Phrase("a duration of at most \"{}h\"", most / 1h));
     return otherwise;
   }
 
@@ -130,10 +134,10 @@ class Reader {
         return listed.defect.name == defect;
       });
       if (elsewhere == all.end()) {
-        root_.fail("defects", format("unknown defect \"{}\"{}", defect, suggestion(defect, own)));
+        root_.fail("defects", Phrase("unknown defect \"{}\"{}", defect, suggested(defect, own)));
       } else if (rehearsal_ !=
                  Rehearsal::none) {  // it would change nothing, and a hunt for it would never end
-        root_.fail("defects", format("\"{}\" is a defect of the plugin \"{}\", but this scenario "
+        root_.fail("defects", Phrase("\"{}\" is a defect of the plugin \"{}\", but this scenario "
                                      "uses the plugin \"{}\", which has {}",
                                      defect, elsewhere->kit, scenario_.kit->name(),
                                      own.empty() ? "none" : quoted_list(own)));
@@ -149,7 +153,7 @@ class Reader {
     network.latency_high = table->duration("latency_high", network.latency_high, 1ns);
     network.pair_offset = table->duration("pair_offset", network.pair_offset);
     if (network.latency_high < network.latency_low) {
-      table->fail("latency_high", format("{} is below latency_low, which is {}",
+      table->fail("latency_high", Phrase("{} is below latency_low, which is {}",
                                          logquake::to_text(network.latency_high),
                                          logquake::to_text(network.latency_low)));
     }
@@ -170,7 +174,7 @@ class Reader {
       if (!table.has("type")) {
         table.everything();
       } else if (!contains(known, type)) {
-        table.fail("type", format("unknown workload \"{}\"{}", type, suggestion(type, known)));
+        table.fail("type", Phrase("unknown workload \"{}\"{}", type, suggested(type, known)));
         table.everything();
       } else {
         scenario_.setup->add_workload(type, table);
@@ -215,8 +219,7 @@ class Reader {
     for (const auto& name : mix->texts("mix")) {
       const auto found = std::find(known.begin(), known.end(), name);
       if (found == known.end()) {
-        mix->fail("mix",
-                  format("unknown family of faults \"{}\"{}", name, suggestion(name, known)));
+        mix->fail("mix", Phrase("unknown family of faults \"{}\"{}", name, suggested(name, known)));
       } else {
         scenario_.mix.families.insert(families[static_cast<std::size_t>(found - known.begin())]);
       }
@@ -233,7 +236,7 @@ class Reader {
     for (const auto& site : catalog_.buggify_sites()) sites.emplace_back(site.name);
     for (const auto& site : scenario_.buggify_off) {
       if (!contains(sites, site))
-        mix->fail("buggify-off", format("unknown site \"{}\"{}", site, suggestion(site, sites)));
+        mix->fail("buggify-off", Phrase("unknown site \"{}\"{}", site, suggested(site, sites)));
     }
   }
 
@@ -261,11 +264,12 @@ class Reader {
     }
     for (const auto& line : steps->elements()) {
       if (!line.is(Value::Kind::text)) {
-        problems_.add(line.place, format("steps: expected a text, found {}", found_phrase(line)));
+        problems_.add(line.place, Phrase("steps: expected a text, found {}", found_phrase(line)));
       } else if (auto step = read_step(line.text(), *scenario_.setup, *scenario_.kit); !step) {
-        problems_.add(line.place, "steps: " + step.error().message);
+        problems_.add(line.place, std::string("steps: ") + step.error().message);
       } else if (step->kind == Step::Kind::attack) {
-        problems_.add(line.place, "steps: an attack is stored as its faults, so write those");
+        problems_.add(line.place,
+                      Phrase("steps: an attack is stored as its faults, so write those"));
       } else {
         scenario_.steps.push_back(*std::move(step));
       }
@@ -301,10 +305,10 @@ class Reader {
           Problems problems("");
           static_cast<void>(
               read_scenario(std::move(document), scenario_.asked_for, catalog_, {}, problems));
-          if (!problems.empty()) trouble = problems.sorted().front().message;
+          if (!problems.empty()) trouble = problems.sorted().front().message.text();
         }
         if (trouble.empty()) continue;
-        problems_.add(trial.place, format("swarm: with {}: {}", settings, trouble));
+        problems_.add(trial.place, Phrase("swarm: with {}: {}", settings, trouble));
         break;
       }
     }
@@ -324,7 +328,7 @@ class Reader {
       if (!table.has("checker")) {
         table.everything();
       } else if (!contains(known, name)) {
-        table.fail("checker", format("unknown checker \"{}\"{}", name, suggestion(name, known)));
+        table.fail("checker", Phrase("unknown checker \"{}\"{}", name, suggested(name, known)));
         table.everything();
       } else if (auto factory =
                      contains(own, name)
@@ -363,7 +367,7 @@ class Reader {
       const auto harm = report::harm_named(name);
       if (!contains(known, name)) {
         table.fail("forbid",
-                   format("unknown anomaly class \"{}\"{}", name, suggestion(name, known)));
+                   Phrase("unknown anomaly class \"{}\"{}", name, suggested(name, known)));
       } else if (colon != std::string::npos) {
         read_scoped_ban(table, harm, text);
         continue;
@@ -385,7 +389,7 @@ class Reader {
     const auto scope = text.substr(text.find(':') + 1);
     if (harm && is_scope(scope)) return scenario_.bans.harms.push_back({*harm, scope});
     table.fail("forbid",
-               format("\"{}\": expected an anomaly class and a topic, table, group or queue, as in "
+               Phrase("\"{}\": expected an anomaly class and a topic, table, group or queue, as in "
                       "\"loss:topic=orders\" or \"duplicates:table=copy.users\"",
                       text));
   }

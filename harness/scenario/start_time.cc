@@ -34,8 +34,8 @@ std::optional<WallTime> read_start_time(TableReader& root) {
   // Clock faults need room on both sides, and 64 bits of nanoseconds end in 2262.
   if (time && *time >= sys_days(1980y / 1 / 1) && *time < sys_days(2200y / 1 / 1))
     return WallTime(time->time_since_epoch());
-  root.fail_expected("start",
-                     "a date from 1980 to 2199, such as 2027-03-01 or 2027-03-01T08:30:00Z");
+  root.fail_expected(
+      "start", Phrase("a date from 1980 to 2199, such as 2027-03-01 or 2027-03-01T08:30:00Z"));
   return std::nullopt;
 }
 

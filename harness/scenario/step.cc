@@ -117,19 +117,20 @@ Result<Step> parse_step(std::string_view line, const std::vector<std::string>& c
               .condition = *condition};
 }
 
-Result<Step> read_step(std::string_view line, const Setup& setup, const Kit& kit) {
+Checked<Step> read_step(std::string_view line, const Setup& setup, const Kit& kit) {
   auto verbs = client_verbs_of(setup);
   auto step = parse_step(line, verbs);
-  if (step && step->kind == Step::Kind::fault) {
+  if (!step) return refused(step.error().message);
+  if (step->kind == Step::Kind::fault) {
     verbs.insert(verbs.end(), {"advance", "work", "wait", "try"});
     auto faults = faults_in_words(step->words, setup, kit, verbs);
-    if (!faults) return faults.error();
+    if (!faults) return InputError{faults.error().code, faults.error().message};
     step->faults = *std::move(faults);
-  } else if (step && step->kind == Step::Kind::client) {
+  } else if (step->kind == Step::Kind::client) {
     const auto checked = setup.steps()->check_step(step->client);
-    if (!checked) return bad_step(format("{}: {}", step->client.verb, checked.error().message));
+    if (!checked) return refused(Phrase("{}: {}", step->client.verb, checked.error().message));
   }
-  return step;
+  return *std::move(step);
 }
 
 std::string step_text(const Step& step) {

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "harness/document/input_error.h"
 #include "harness/document/value.h"
 #include "harness/scenario/condition.h"
 #include "sim/base/result.h"
@@ -64,7 +65,7 @@ struct Step {
 /// Errors: invalid_argument.
 Result<Step> parse_step(std::string_view line, const std::vector<std::string>& client_verbs);
 /// Also fills in the faults, and checks that the scenario has what the step names. Errors: invalid_argument.
-Result<Step> read_step(std::string_view line, const Setup& setup, const Kit& kit);
+Checked<Step> read_step(std::string_view line, const Setup& setup, const Kit& kit);
 /// Invariant: parse_step() of it is the same step.
 std::string step_text(const Step& step);
 

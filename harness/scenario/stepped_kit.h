@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "harness/document/input_error.h"
 #include "harness/scenario/platform_state.h"
 #include "harness/scenario/step.h"
 #include "harness/scenario/step_result.h"
@@ -29,7 +30,7 @@ class SteppedSetup {
   virtual ~SteppedSetup() = default;
   virtual std::vector<std::string> client_verbs() const = 0;
   /// Errors: invalid_argument.
-  virtual Status check_step(const ClientCall& step) const = 0;
+  virtual Checked<void> check_step(const ClientCall& step) const = 0;
   /// One step for each thing that the scenario's clients can do: what generators pick from.
   virtual std::vector<std::string> client_steps() const = 0;
   /// Called before the first event of the run.

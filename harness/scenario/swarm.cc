@@ -43,7 +43,7 @@ std::string read_end(TableReader& table, std::string_view key) {
   if (value == nullptr) return {};
   const auto text = toml_of(*value);
   if (text && (parse_number<std::int64_t>(*text) || duration_in(*text))) return *text;
-  table.fail_expected(key, "a whole number or a duration such as \"250ms\"");
+  table.fail_expected(key, Phrase("a whole number or a duration such as \"250ms\""));
   return {};
 }
 
@@ -65,22 +65,22 @@ SwarmSetting read_setting(TableReader& table) {
   setting.to = read_end(table, "to");
   if (const auto* among = table.value("among")) {
     if (!among->is(Value::Kind::list) || among->elements().empty()) {
-      table.fail_expected("among", "a list of values such as [3, 5]");
+      table.fail_expected("among", Phrase("a list of values such as [3, 5]"));
     } else {
       for (const auto& each : among->elements()) {
         if (const auto text = toml_of(each)) {
           setting.among.push_back(*text);
         } else {
-          table.fail("among", format("a swarm cannot vary {}", found_phrase(each)));
+          table.fail("among", Phrase("a swarm cannot vary {}", found_phrase(each)));
         }
       }
     }
     if (table.has("from") || table.has("to"))
-      table.fail("among", "expected either `among` or `from` and `to`");
+      table.fail("among", Phrase("expected either `among` or `from` and `to`"));
   } else if (!table.has("from") || !table.has("to")) {
-    table.fail("key", "expected the possible values: `among`, or `from` and `to`");
+    table.fail("key", Phrase("expected the possible values: `among`, or `from` and `to`"));
   } else if (!setting.from.empty() && !setting.to.empty() && !is_in_order(setting)) {
-    table.fail("to", format("expected at least `from`, which is {}, and of the same type, found {}",
+    table.fail("to", Phrase("expected at least `from`, which is {}, and of the same type, found {}",
                             setting.from, setting.to));
   }
   return setting;
@@ -108,9 +108,9 @@ void read_swarm_variant(TableReader& table, SwarmSetting setting, Swarm& swarm) 
     for (const auto& each : value.elements()) setting.among.push_back(one_line_toml(each));
     if (!value.is(Value::Kind::list)) setting.among.push_back(one_line_toml(value));
     if (setting.among.empty())
-      table.fail_expected(key, "a value, or a list of values to pick from");
+      table.fail_expected(key, Phrase("a value, or a list of values to pick from"));
     if (value.is(Value::Kind::table) && key.find('.') == std::string::npos)
-      table.fail(key, "expected a path in quotes, such as \"cluster.brokers\"");
+      table.fail(key, Phrase("expected a path in quotes, such as \"cluster.brokers\""));
     swarm.settings.push_back(setting);
   }
 }
@@ -122,10 +122,11 @@ void read_swarm_group(TableReader& table, Swarm& swarm) {
     return other.group == setting.group;
   };
   if (setting.group.empty() || std::ranges::any_of(swarm.settings, has_name))
-    table.fail("name", "expected a name that no other group has");
+    table.fail("name", Phrase("expected a name that no other group has"));
   setting.chance = table.ratio("chance", setting.chance);
   auto tables = table.tables("variant");
-  if (tables.empty()) table.fail("variant", "expected at least one [[swarm.group.variant]]");
+  if (tables.empty())
+    table.fail("variant", Phrase("expected at least one [[swarm.group.variant]]"));
   setting.variants = static_cast<int>(tables.size());
   setting.variant = 0;
   for (auto& each : tables) {

@@ -38,7 +38,7 @@ void read_entry(Thread& thread, const Value::Entry& entry, Problems& problems) {
     if (value.is(Value::Kind::boolean)) {
       *truth = value.boolean();
     } else {
-      problems.add(value.place, format("{}: expected true or false", entry.key));
+      problems.add(value.place, Phrase("{}: expected true or false", entry.key));
     }
     return;
   }
@@ -49,7 +49,7 @@ void read_entry(Thread& thread, const Value::Entry& entry, Problems& problems) {
                          [](const Value& one) { return is_of(one, Value::Kind::text); })) {
     for (const auto& one : value.elements()) add_naming(thread, entry.key, one);
   } else {
-    problems.add(value.place, format("{}: expected the fields that name a {}, found {}", entry.key,
+    problems.add(value.place, Phrase("{}: expected the fields that name a {}, found {}", entry.key,
                                      thread.name, found_phrase(value)));
   }
 }
@@ -61,7 +61,7 @@ std::vector<KindAndWord> read_words(const Value& table, Problems& problems) {
       words.push_back({entry.key, entry.value.text()});
     } else {
       problems.add(entry.value.place,
-                   format("{}: expected a text, found {}", entry.key, found_phrase(entry.value)));
+                   Phrase("{}: expected a text, found {}", entry.key, found_phrase(entry.value)));
     }
   }
   return words;
@@ -75,7 +75,7 @@ Threads read_threads(std::string_view toml, Problems& problems) {
   if (!document) return threads;
   for (const auto& entry : document->entries()) {
     if (!entry.value.is(Value::Kind::table)) {
-      problems.add(entry.place, format("{}: expected a table", entry.key));
+      problems.add(entry.place, Phrase("{}: expected a table", entry.key));
     } else if (entry.key == "like_their_cause") {
       threads.like_their_cause = read_words(entry.value, problems);
     } else if (entry.key == "begins_anew") {

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "harness/document/input_error.h"
 #include "harness/document/json_fields.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
@@ -15,9 +16,9 @@
 
 namespace logquake::scenario {
 
-template <class T>
-T or_throw(Result<T> result) {
-  if (!result) throw std::invalid_argument(result.error().message);
+template <class T, class E>
+T or_throw(Result<T, E> result) {
+  if (!result) throw InvalidInput(result.error().message);
   return *std::move(result);
 }
 

@@ -257,7 +257,7 @@ Result<StepResult> SteppedRun::try_step(std::string_view words) {
   const auto& scenario = driver_->scenario;
   const auto read = read_step(words, *scenario.setup, *scenario.kit);
   const auto step = read ? *read : Step{};
-  auto result = read ? driver_->perform(step) : read.error();
+  auto result = read ? driver_->perform(step) : Error{read.error().code, read.error().message};
   const bool is_counted = result && !step.only_passes_time() && step.kind != Step::Kind::attack;
   if (is_counted && result->is_done()) driver_->outcomes[kind_of_step(step)].clear();
   const auto& secrets = driver_->secrets_with(words, *this);

@@ -20,15 +20,17 @@ ShellCommand read_shell_command(std::string_view text, std::size_t at, Shell she
   ShellCommand command;
   const auto refuse_variable = [&](std::string_view rest) -> std::optional<shell::Expansion> {
     if (shell == Shell::posix && begins_with_variable(rest))
-      command.problems.push_back({text.size() - rest.size(),
-                                  "shell variables are not expanded here: write the value itself"});
+      command.problems.push_back(
+          {text.size() - rest.size(),
+           Phrase("shell variables are not expanded here: write the value itself")});
     return std::nullopt;
   };
   const auto note = [&command](shell::Problem problem, std::size_t offset) {
     command.problems.push_back(
-        {offset, problem == shell::Problem::unclosed_quote
-                     ? "this quote is never closed"
-                     : "a space follows this character: a shell would end the command here"});
+        {offset,
+         problem == shell::Problem::unclosed_quote
+             ? Phrase("this quote is never closed")
+             : Phrase("a space follows this character: a shell would end the command here")});
   };
   const auto dialect = shell == Shell::posix ? shell::Dialect::posix : shell::Dialect::cmd;
   shell::Reader reader(text, at,

@@ -8,6 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/base/phrase.h"
+
 namespace logquake::kafka::tools {
 
 struct ShellWord {
@@ -24,7 +26,7 @@ struct Redirection {
 /// What is wrong at a place of the text.
 struct ShellProblem {
   std::size_t offset = 0;
-  std::string message;
+  Phrase message;
 };
 
 struct ShellCommand {

@@ -6,6 +6,7 @@
 
 #include "models/protocol/partition_limit.h"
 #include "sim/base/format.h"
+#include "sim/base/suggested.h"
 #include "sim/base/suggestion.h"
 #include "sim/base/text.h"
 
@@ -86,7 +87,7 @@ std::vector<ToolRemark> remarks_on(const TypedCommand& command) {
   if (tool == nullptr) {
     return {
         {command.offset,
-         format("there is no {} here{}", command.tool, suggestion(command.tool, names_of(tools))),
+         Phrase("there is no {} here{}", command.tool, suggested(command.tool, names_of(tools))),
          true}};
   }
   std::vector<ToolRemark> remarks;
@@ -94,7 +95,8 @@ std::vector<ToolRemark> remarks_on(const TypedCommand& command) {
     if (tool->name == "kafka-metadata-quorum" &&
         (word.text == "add-controller" || word.text == "remove-controller"))
       return {{word.offset,
-               format("{0} {1} is not modelled: use the action {1}", tool->name, word.text), true}};
+               Phrase("{} {} is not modelled: use the action {}", tool->name, word.text, word.text),
+               true}};
     if (has_web_sign(word.text)) {
       remarks.push_back(
           {word.offset,
@@ -105,22 +107,20 @@ std::vector<ToolRemark> remarks_on(const TypedCommand& command) {
   for (const auto& option : tool->options) {
     if (!option.is_modelled && arguments.has(option.name)) {
       remarks.push_back({arguments.offset_of(option.name),
-                         format("{} --{} is not modelled", tool->name, option.name), true});
+                         Phrase("{} --{} is not modelled", tool->name, option.name), true});
     }
   }
   for (const std::string_view option : {"offset-json-file", "reassignment-json-file"}) {
     const auto name = arguments.value(option);
     if (name && !command.files.contains(*name)) {
-      remarks.push_back(
-          {arguments.offset_of(option),
-           format("there is no file {0}: write it first, with cat > {0} <<EOF", *name), true});
+      remarks.push_back({arguments.offset_of(option), no_such_file(*name), true});
     }
   }
   if (const auto count = parse_number<std::int64_t>(arguments.value_or("partitions", ""));
       count > partition_limit) {
     remarks.push_back(
         {arguments.offset_of("partitions"),
-         format("--partitions: expected at most {}, found {}", partition_limit, *count), true});
+         Phrase("--partitions: expected at most {}, found {}", partition_limit, *count), true});
   }
   if (const auto& error = arguments.error()) {
     const auto meant = error->unknown_option.empty()

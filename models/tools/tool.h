@@ -62,7 +62,7 @@ struct Tool {
 /// Something that a person should know before the command runs.
 struct ToolRemark {
   std::size_t offset = 0;  // in the text that the command was read from
-  std::string message;
+  Phrase message;
   bool is_refused = false;  // by this model; otherwise the tool itself will complain
 };
 

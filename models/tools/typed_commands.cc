@@ -166,12 +166,12 @@ class TextReader {
       return true;
     }
     if (has_prompt_) {
-      done_.notices.push_back({at_, "skipped, because it is not a command: " + shortened(line)});
+      done_.notices.push_back(
+          {at_, Phrase("skipped, because it is not a command: {}", shortened(line))});
     } else {
-      done_.problems.push_back({at_,
-                                "expected a command such as \"kafka-topics.sh --list "
-                                "--bootstrap-server localhost:9092\", found " +
-                                    shortened(line)});
+      done_.problems.push_back({at_, Phrase("expected a command such as \"kafka-topics.sh --list "
+                                            "--bootstrap-server localhost:9092\", found {}",
+                                            shortened(line))});
     }
     return false;
   }
@@ -226,7 +226,7 @@ class TextReader {
     } else if (is_one_of(writers, first) && !was_piped) {
       write(read);
     } else {
-      done_.notices.push_back({begin, format("skipped: \"{}\" does nothing here", first)});
+      done_.notices.push_back({begin, Phrase("skipped: \"{}\" does nothing here", first)});
     }
   }
 
@@ -256,7 +256,7 @@ class TextReader {
     const auto name = tool_name(read.words.front().text);
     if (is_one_of(starters, name)) {
       done_.notices.push_back(
-          {begin, format("skipped: the server that {} starts is already running", name)});
+          {begin, Phrase("skipped: the server that {} starts is already running", name)});
       return;
     }
     TypedCommand command{.tool = name, .offset = read.words.front().offset};
@@ -270,7 +270,8 @@ class TextReader {
     }
     if (read.ending == "&") {
       done_.problems.push_back(
-          {read.end - 1, "nothing runs in the background: give it a [[workload]] of its own"});
+          {read.end - 1,
+           Phrase("nothing runs in the background: give it a [[workload]] of its own")});
     }
     is_typing_ = name == "kafka-console-producer" && !input;
     if (input) command.input = lines_of(*input);
@@ -285,16 +286,12 @@ class TextReader {
     if (sign != "<") {
       if (sign.starts_with('>'))
         done_.notices.push_back(
-            {target.offset, "output is not redirected: it appears in the timeline"});
+            {target.offset, Phrase("output is not redirected: it appears in the timeline")});
       return std::nullopt;
     }
     if (const auto found = files_.find(target.text); found != files_.end()) return found->second;
     done_.problems.push_back({target.offset, no_such_file(target.text)});
     return std::nullopt;
-  }
-
-  static std::string no_such_file(const std::string& name) {
-    return format("there is no file {0}: write it first, with cat > {0} <<EOF", name);
   }
 
   /// The lines below this one up to `end`.
@@ -320,7 +317,8 @@ class TextReader {
       is_typing_ = false;
       const auto pause = pause_of(words.empty() ? "" : words.front());
       if (!pause)
-        done_.problems.push_back({read.words.front().offset, "expected a time, as in \"sleep 5\""});
+        done_.problems.push_back(
+            {read.words.front().offset, Phrase("expected a time, as in \"sleep 5\"")});
       pause_ += pause.value_or(Duration::zero());
       return;
     }
@@ -385,6 +383,10 @@ class TextReader {
 };
 
 }  // namespace
+
+Phrase no_such_file(const std::string& name) {
+  return Phrase("there is no file {}: write it first, with cat > {} <<EOF", name, name);
+}
 
 TypedText read_commands(std::string_view text) { return TextReader(text).read(); }
 

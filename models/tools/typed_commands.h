@@ -33,6 +33,8 @@ struct TypedText {
   std::vector<ShellProblem> notices;   // what is passed over
 };
 
+Phrase no_such_file(const std::string& name);
+
 /// Never fails: what it does not understand is told.
 TypedText read_commands(std::string_view text);
 

@@ -91,7 +91,7 @@ TEST(DamagedTexts, MakeAScenarioOrProblemsWithPlaces) {
     scenario ? ++read : ++refused;
     for (const auto& problem : problems.sorted()) {
       ASSERT_FALSE(problem.message.empty()) << text;
-      ASSERT_EQ(problem.message.find('\n'), std::string::npos) << problem.message;
+      ASSERT_EQ(problem.message.text().find('\n'), std::string::npos) << problem.message;
       ASSERT_LE(problem.place.line, 2 + std::count(text.begin(), text.end(), '\n')) << text;
     }
     if (scenario) scenario::plan_for(*scenario, 1);

@@ -14,7 +14,7 @@ std::string machine_name(TableReader& table, std::string_view key) {
   constexpr std::size_t longest = 40;  // chosen: names of topics and tables are made of it
   if (table.has(key) &&
       (name.empty() || name.size() > longest || name.find_first_not_of(legal) != std::string::npos))
-    table.fail_expected(key, format("up to {} letters, digits and '-'", longest));
+    table.fail_expected(key, Phrase("up to {} letters, digits and '-'", longest));
   return name;
 }
 

@@ -27,7 +27,7 @@ class ServerPart : public Part {
       if (workload.name != type) continue;
       workload.read(parameters, plan_, users_);
       if (workload.needs_cluster && plan_.cluster.brokers == 0)
-        parameters.fail("type", "this workload needs a [cluster]");
+        parameters.fail("type", Phrase("this workload needs a [cluster]"));
       return true;
     }
     return false;

@@ -13,6 +13,7 @@
 #include "scenarios/platform/kafka_workloads.h"
 #include "scenarios/platform/plan/pipeline.h"
 #include "scenarios/platform/steps/client_steps.h"
+#include "scenarios/platform/steps/console_steps.h"
 #include "scenarios/platform/steps/platform_state_view.h"
 #include "scenarios/platform/wire/doors.h"
 #include "scenarios/platform/world/database_runtime.h"
@@ -32,9 +33,8 @@ bool can_run(const SharedSetup& setup, const std::string& checker) {
 
 void expect_model(const Value* runtime, const std::string& table, Problems& problems) {
   if (runtime == nullptr || runtime->text() == "model") return;
-  problems.add(
-      runtime->place,
-      format(R"({}.runtime: this kit has only modelled servers: expected "model")", table));
+  problems.add(runtime->place,
+               Phrase("{}.runtime: this kit has only modelled servers: expected \"model\"", table));
 }
 
 }  // namespace
@@ -52,7 +52,7 @@ PlatformSetup::PlatformSetup(Systems systems, TableReader& root) : systems_(std:
       server_runtime_of(*shared_) != nullptr || has_real_databases(root.table_value());
   if (plan().is_stepped && has_real_code)
     root.problems().add(root.place_of(steps_key),
-                        "steps: expected modelled servers, found a `runtime`");
+                        Phrase("steps: expected modelled servers, found a `runtime`"));
 }
 
 // Nodes are named after applications.
@@ -73,7 +73,7 @@ void PlatformSetup::refuse_equal_names(TableReader& root) const {
       const auto* name = table.find("name");
       if (name != nullptr && !taken.insert(name->text()).second)
         root.problems().add(name->place,
-                            format("{}.name: other nodes are already named \"{}-1\" and so on",
+                            Phrase("{}.name: other nodes are already named \"{}-1\" and so on",
                                    system.named_table, name->text()),
                             {ProblemCause::Kind::name_taken});
     }
@@ -117,7 +117,7 @@ std::optional<CheckerFactory> PlatformSetup::checker(const std::string& name,
     if (part.stage() == Part::Stage::servers)
       expected = ": expected the [cluster], [[database]] or [connect] that it applies to";
   }
-  parameters.fail("checker", format("\"{}\" has nothing to check{}", name, expected));
+  parameters.fail("checker", Phrase("\"{}\" has nothing to check{}", name, expected));
   return std::nullopt;
 }
 
@@ -198,9 +198,11 @@ std::vector<Door> PlatformSetup::doors() const { return doors_of(plan()); }
 
 std::vector<std::string> PlatformSetup::client_verbs() const { return platform_verbs(); }
 
-Status PlatformSetup::check_step(const ClientCall& step) const {
-  const auto clients = clients_for(step, plan());
-  return clients ? Status() : clients.error();
+Checked<void> PlatformSetup::check_step(const ClientCall& step) const {
+  if (const auto clients = clients_for(step, plan()); !clients)
+    return refused(clients.error().message);
+  if (step.verb == shell_verb || step.verb == query_verb) return check_console_step(step, plan());
+  return {};
 }
 
 std::vector<std::string> PlatformSetup::client_steps() const { return usual_client_steps(plan()); }

@@ -37,7 +37,7 @@ class PlatformSetup : public Setup, public SteppedSetup {
 
   const SteppedSetup* steps() const override { return this; }
   std::vector<std::string> client_verbs() const override;
-  Status check_step(const ClientCall& step) const override;
+  Checked<void> check_step(const ClientCall& step) const override;
   std::vector<std::string> client_steps() const override;
   std::shared_ptr<StateView> watch_state(sim::Simulation& simulation) const override;
 

@@ -18,7 +18,7 @@
 #include "scenarios/queue/world/queue_world.h"
 #include "sim/base/format.h"
 #include "sim/base/phrase.h"
-#include "sim/base/suggestion.h"
+#include "sim/base/suggested.h"
 
 namespace logquake::scenario {
 namespace {
@@ -58,7 +58,8 @@ class QueuePart : public Part {
 
   bool add_workload(const std::string& type, TableReader& parameters) override {
     if (type != "publish" && type != "receive") return false;
-    if (plan_.cluster.nodes.empty()) parameters.fail("type", "this workload needs a [[queue]]");
+    if (plan_.cluster.nodes.empty())
+      parameters.fail("type", Phrase("this workload needs a [[queue]]"));
     QueueClient client{.nodes = plan_.cluster.nodes, .table = parameters.path()};
     if (const auto node = parameters.choice("node", client.nodes, ""); !node.empty())
       client.nodes = {node};
@@ -157,16 +158,16 @@ class QueuePart : public Part {
   std::string exchange_in(TableReader& table, std::string_view key) {
     auto name = table.text(key);
     if (!definitions().has_exchange(name))
-      table.fail(key, format("unknown exchange \"{}\"{}", name,
-                             suggestion(name, names_in(definitions().exchanges))));
+      table.fail(key, Phrase("unknown exchange \"{}\"{}", name,
+                             suggested(name, names_in(definitions().exchanges))));
     return name;
   }
 
   std::string queue_in(TableReader& table) {
     auto name = table.required_text("queue");
     if (table.has("queue") && !definitions().queues.contains(name))
-      table.fail("queue", format("unknown queue \"{}\"{}", name,
-                                 suggestion(name, names_in(definitions().queues))));
+      table.fail("queue", Phrase("unknown queue \"{}\"{}", name,
+                                 suggested(name, names_in(definitions().queues))));
     return name;
   }
 
@@ -177,7 +178,7 @@ class QueuePart : public Part {
     if (type != types.end()) spec.type = static_cast<queue::ExchangeType>(type - types.begin());
     spec.alternate = table.text("alternate");
     if (!definitions().exchanges.try_emplace(spec.name, spec).second)
-      table.fail("name", "an exchange with that name already exists");
+      table.fail("name", Phrase("an exchange with that name already exists"));
   }
 
   void read_queue(TableReader& table) {
@@ -198,15 +199,16 @@ class QueuePart : public Part {
     if (const auto refusal = spec.refusal(); !refusal.empty()) table.fail("type", refusal);
     const auto home = table.choice("node", plan_.cluster.nodes, plan_.cluster.nodes.front());
     if (spec.is_quorum && table.has("node"))
-      table.fail("node", "a quorum queue is replicated on all nodes");
+      table.fail("node", Phrase("a quorum queue is replicated on all nodes"));
     if (!definitions()
              .queues.try_emplace(spec.name, queue::DeclaredQueue{spec, spec.is_quorum ? "" : home})
              .second)
-      table.fail("name", "a queue with that name already exists");
+      table.fail("name", Phrase("a queue with that name already exists"));
     for (auto& bound : table.tables("bindings")) {
       queue::Binding binding{exchange_in(bound, "exchange"), spec.name};
       if (binding.exchange.empty())
-        bound.fail("exchange", "expected an exchange: the default exchange cannot have bindings");
+        bound.fail("exchange",
+                   Phrase("expected an exchange: the default exchange cannot have bindings"));
       binding.key = bound.text("key");
       binding.arguments = texts_by_name(bound, "arguments");
       definitions().bindings.push_back(std::move(binding));
@@ -235,7 +237,7 @@ class QueuePart : public Part {
     load.rejects = parameters.ratio("rejects", load.rejects);
     load.requeues = parameters.boolean("requeue", true);
     if (load.consumer.is_auto_ack && load.rejects > Ratio{})
-      parameters.fail("rejects", "needs ack = \"manual\"");
+      parameters.fail("rejects", Phrase("needs ack = \"manual\""));
     for (auto members = parameters.integer("members", 1, 1, 50); members > 0; --members)
       plan_.receivers.push_back(load);
   }

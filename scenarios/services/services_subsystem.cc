@@ -40,15 +40,15 @@ std::vector<TypedSetting> listener_settings(const services::Listener& listener) 
 std::vector<std::string> read_expected_rows(TableReader& table) {
   const auto* equals = table.value("equals");
   if (table.boolean("is_empty", false) == (equals != nullptr))
-    table.fail("checker", "expected either `equals` or `is_empty = true`");
+    table.fail("checker", Phrase("expected either `equals` or `is_empty = true`"));
   if (equals == nullptr) return {};
   std::vector<std::string> rows;
   for (const auto& row :
        equals->is(Value::Kind::list) ? equals->elements() : std::vector{*equals}) {
     const bool is_number = row.is(Value::Kind::integer);
     if (!is_number && !row.is(Value::Kind::text))
-      table.fail_expected("equals",
-                          R"(a whole number, a text, or rows such as ["1 9.50", "2 4.00"])");
+      table.fail_expected(
+          "equals", Phrase("a whole number, a text, or rows such as [\"1 9.50\", \"2 4.00\"]"));
     rows.push_back(is_number ? std::to_string(row.integer()) : row.text());
   }
   return rows;
@@ -111,7 +111,7 @@ class AppsPart : public Part {
       if (auto other = parameters.table("same_as"))
         promise.same_as = read_query(*other, "database", "query").name();
       if (parameters.has("gives") && parameters.has("same_as"))
-        parameters.fail("gives", "expected either `gives` or `same_as`");
+        parameters.fail("gives", Phrase("expected either `gives` or `same_as`"));
       for (const auto& service : plan_.services) {
         for (const auto& listener : service.listeners)
           promise.topics.insert(listener.topics.begin(), listener.topics.end());
@@ -125,7 +125,7 @@ class AppsPart : public Part {
       const auto rows = read_query(parameters, "database", "query").name();
       AuditSource events{.topic = parameters.required_text("topic"),
                          .field = parameters.required_text("field")};
-      if (plan_.bootstrap_servers.empty()) parameters.fail("topic", "needs a [cluster]");
+      if (plan_.bootstrap_servers.empty()) parameters.fail("topic", Phrase("needs a [cluster]"));
       made = events_follow_commits(rows, events, parameters.boolean("ordered", false));
       plan_.audits.push_back(std::move(events));
     } else {
@@ -273,7 +273,7 @@ class AppsPart : public Part {
     device.reopens = parameters.boolean("reopens", true);
     const auto audiences = parameters.texts("audiences");
     if (audiences.empty())
-      parameters.fail("audiences", "expected one for each device, such as [\"1\", \"2\"]");
+      parameters.fail("audiences", Phrase("expected one for each device, such as [\"1\", \"2\"]"));
     for (const auto& audience : audiences) {
       const auto is_same = [&audience](const DeviceWorkload& each) {
         return each.service.empty() && each.audience == audience;
@@ -281,7 +281,7 @@ class AppsPart : public Part {
       if (device.service.empty() && std::ranges::any_of(plan_.devices, is_same))
         parameters.fail(
             "audiences",
-            format("a push token belongs to one device, but \"{}\" is listed twice", audience));
+            Phrase("a push token belongs to one device, but \"{}\" is listed twice", audience));
       device.audience = audience;
       plan_.devices.push_back(device);
     }

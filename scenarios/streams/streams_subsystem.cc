@@ -38,7 +38,7 @@ std::function<streams::Topology()> read_topology(TableReader& table, std::string
     table.fail(key, checked.error().message);
   } else if (const auto read = streams::topology_in_words(words.text); !read) {
     words.add_problem(table.problems(), read.error().offset,
-                      format("{}.{}: {}", table.path(), key, read.error().message));
+                      Phrase("{}.{}: {}", table.path(), key, read.error().message));
   } else {
     return [text = words.text] { return *streams::topology_in_words(text); };
   }
@@ -61,7 +61,8 @@ void read_streams_settings(TableReader& table, const KafkaPlan& kafka,
     remark.is_refusal ? text.add_problem(table.problems(), entry.key_place.offset, message)
                       : text.add_notice(table.problems(), entry.key_place.offset, message);
   }
-  if (kafka.cluster.brokers == 0) return table.fail("name", "Kafka Streams needs a [cluster]");
+  if (kafka.cluster.brokers == 0)
+    return table.fail("name", Phrase("Kafka Streams needs a [cluster]"));
   config.bootstrap_servers =
       addresses_text(bootstrap_servers(kafka.cluster, text, parsed, path, table.problems()));
   const auto profile = java_client(kafka.cluster.release);
@@ -76,20 +77,21 @@ void read_streams_settings(TableReader& table, const KafkaPlan& kafka,
     table.fail("properties", read.error().message);
   else if (read->uses_consumer_protocol)
     table.fail("properties",
-               "Kafka Streams cannot use group.protocol=consumer: it has its own assignor");
+               Phrase("Kafka Streams cannot use group.protocol=consumer: it has its own assignor"));
   const auto writing = kafka::parse_producer_config(producer);
   if (!writing) return table.fail("properties", writing.error().message);
   if (!config.is_exactly_once) {
     if (writing->transactional_id)
-      table.fail("properties",
-                 "transactional.id does not make Kafka Streams use transactions: remove it, and "
-                 "set processing.guarantee=exactly_once_v2");
+      table.fail(
+          "properties",
+          Phrase("transactional.id does not make Kafka Streams use transactions: remove it, and "
+                 "set processing.guarantee=exactly_once_v2"));
     return;
   }
   require_transaction_log(table, kafka.cluster);
   if (writing->transaction_timeout < config.commit_interval)
     table.fail("properties",
-               format("Transaction timeout {} was set lower than streams commit interval {}: raise "
+               Phrase("Transaction timeout {} was set lower than streams commit interval {}: raise "
                       "transaction.timeout.ms, or lower commit.interval.ms",
                       writing->transaction_timeout / 1ms, config.commit_interval / 1ms));
   const auto tell_overridden = [&](const kafka::Config& given, const kafka::Config& used) {
@@ -194,14 +196,16 @@ class StreamsPart : public Part {
   bool add_workload(const std::string& type, TableReader& parameters) override {
     if (type != "records") return false;
     RecordsWorkload load{.rhythm = Rhythm::read(parameters), .table = parameters.path()};
-    if (kafka_.cluster.brokers == 0) parameters.fail("type", "this workload needs a [cluster]");
+    if (kafka_.cluster.brokers == 0)
+      parameters.fail("type", Phrase("this workload needs a [cluster]"));
     const auto profile = read_profile(parameters, kafka_.cluster);
     load.library = profile.library;
     load.producer = read_producer(parameters, kafka_.cluster, {}, "properties", &profile);
     if (load.producer.contains("transactional.id"))
-      parameters.fail("properties",
-                      "this workload does not use transactions: remove transactional.id, or use "
-                      "type = \"produce\"");
+      parameters.fail(
+          "properties",
+          Phrase("this workload does not use transactions: remove transactional.id, or use "
+                 "type = \"produce\""));
     load.topics = parameters.texts("topics");
     load.keys = parameters.integer("keys", load.keys, 1, 1'000'000);
     load.values = parameters.texts("values");
@@ -216,15 +220,16 @@ class StreamsPart : public Part {
       } else {
         lines.add_problem(
             parameters.problems(), from,
-            format(R"({}.lines: expected "TOPIC KEY:VALUE@MILLISECONDS" or "wait 2s", found "{}")",
-                   parameters.path(), text));
+            Phrase(
+                "{}.lines: expected \"TOPIC KEY:VALUE@MILLISECONDS\" or \"wait 2s\", found \"{}\"",
+                parameters.path(), text));
       }
     }
     if (!parameters.has("lines") && load.topics.empty())
-      parameters.fail("topics", "expected `topics` or `lines`");
+      parameters.fail("topics", Phrase("expected `topics` or `lines`"));
     for (const auto* key : {"topics", "keys", "values", "late", "count"}) {
       if (parameters.has("lines") && parameters.has(key))
-        parameters.fail(key, "cannot be combined with `lines`");
+        parameters.fail(key, Phrase("cannot be combined with `lines`"));
     }
     plan_.loads.push_back(std::move(load));
     return true;

@@ -73,7 +73,7 @@ void ZookeeperSetup::add_workload(const std::string& type, TableReader& paramete
       plan.client.servers.push_back({member.node, plan_.settings.client_port});
   }
   if (plan.client.servers.empty())
-    parameters.fail("servers", "none of them is a server of the ensemble");
+    parameters.fail("servers", Phrase("none of them is a server of the ensemble"));
   const auto key = clients_type(type).key;
   if (key == ClientsType::Key::keys) plan.keys = parameters.integer("keys", plan.keys, 1, 1000);
   if (key == ClientsType::Key::hold) plan.hold = parameters.duration("hold", plan.hold, 1ms);

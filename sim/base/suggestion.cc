@@ -4,6 +4,7 @@
 #include <array>
 
 #include "sim/base/format.h"
+#include "sim/base/suggested.h"
 
 namespace logquake {
 namespace {
@@ -89,11 +90,17 @@ std::string quoted_list(const std::vector<std::string>& names) {
   return text;
 }
 
+Phrase suggested(std::string_view name, const std::vector<std::string>& known,
+                 std::size_t most_listed) {
+  if (const auto near = nearest(name, known)) return Phrase("; did you mean \"{}\"?", *near);
+  if (known.empty() || known.size() > most_listed) return {};
+  return known.size() == 1 ? Phrase("; expected {}", quoted_list(known))
+                           : Phrase("; expected one of {}", quoted_list(known));
+}
+
 std::string suggestion(std::string_view name, const std::vector<std::string>& known,
                        std::size_t most_listed) {
-  if (const auto near = nearest(name, known)) return format("; did you mean \"{}\"?", *near);
-  if (known.empty() || known.size() > most_listed) return {};
-  return format("; expected {}{}", known.size() == 1 ? "" : "one of ", quoted_list(known));
+  return suggested(name, known, most_listed);
 }
 
 }  // namespace logquake

@@ -106,7 +106,8 @@ ItemFilter read_item_filter(TableReader& table, std::string_view key) {
   for (const auto& each : given->is(Value::Kind::list) ? given->elements() : std::vector{*given}) {
     if (!each.is(Value::Kind::text)) {
       if (!each.is(Value::Kind::table) || !add_equalities(each, "", filter))
-        table.fail_expected(key, "a condition such as \"value.type = paid\", or a list of them");
+        table.fail_expected(key,
+                            Phrase("a condition such as \"value.type = paid\", or a list of them"));
     } else if (auto condition = parse_condition(each.text())) {
       filter.conditions.push_back(*std::move(condition));
     } else {

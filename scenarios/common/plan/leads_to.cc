@@ -69,7 +69,7 @@ void read_matches(TableReader& parameters, LeadsTo& leads) {
   auto matches = is_list ? parameters.texts("match") : std::vector{parameters.text("match")};
   if (is_list && matches.size() != leads.to.size())
     parameters.fail("match",
-                    format("expected one text, or one for each of the {} in `to`, found {}",
+                    Phrase("expected one text, or one for each of the {} in `to`, found {}",
                            leads.to.size(), matches.size()));
   matches.resize(leads.to.size(), matches.empty() ? "" : std::string(matches.front()));
   auto& from = leads.from;
@@ -84,7 +84,7 @@ void read_matches(TableReader& parameters, LeadsTo& leads) {
         target.match = match_for(from.match, target, false, from);
     }
     if (contains(matches[at], ':') && match_for(matches[at], from, true, target) != from.match)
-      parameters.fail("match", format("expected \"{}\" before every colon, found \"{}\"",
+      parameters.fail("match", Phrase("expected \"{}\" before every colon, found \"{}\"",
                                       from.match, matches[at]));
     check_part(parameters, "match", target, target.match);
   }
@@ -145,11 +145,12 @@ LeadsTo read_leads_to(TableReader& parameters, const std::vector<std::string>& d
   std::set<std::string> ends{target_text(leads.from)};
   for (const auto& name : parameters.texts("to")) {
     if (!ends.insert(target_text(leads.to.emplace_back(end_named(name, databases)))).second)
-      parameters.fail("to",
-                      "expected a topic or table different from `from` and the other targets");
+      parameters.fail(
+          "to", Phrase("expected a topic or table different from `from` and the other targets"));
   }
   if (leads.to.empty()) {
-    if (parameters.has("to")) parameters.fail_expected("to", "a topic, a table or http=NAME");
+    if (parameters.has("to"))
+      parameters.fail_expected("to", Phrase("a topic, a table or http=NAME"));
     leads.to.push_back({parameters.has("to") ? "" : parameters.required_text("to")});
   }
   read_matches(parameters, leads);

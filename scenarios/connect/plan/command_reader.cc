@@ -83,7 +83,7 @@ std::vector<std::string> values_of(const TypedCommand& command, std::string_view
 std::vector<TypedCommand> read_commands(const PlacedText& text, const std::string& path,
                                         const ClusterSettings& cluster, Problems& problems) {
   auto read = kafka::tools::read_commands(text.text);
-  const auto told = [&path](const std::string& message) { return format("{}: {}", path, message); };
+  const auto told = [&path](const Phrase& message) { return Phrase("{}: {}", path, message); };
   for (const auto& problem : read.problems)
     text.add_problem(problems, problem.offset, told(problem.message));
   for (const auto& notice : read.notices)
@@ -95,13 +95,13 @@ std::vector<TypedCommand> read_commands(const PlacedText& text, const std::strin
         text.add_problem(problems, call.problem->offset, told(call.problem->message));
       } else if (!call.is_for_registry && cluster.connect_workers == 0) {
         text.add_problem(problems, command.offset,
-                         told("curl needs a Connect worker: expected [connect]"));
+                         told(Phrase("curl needs a Connect worker: expected [connect]")));
       } else if (!call.is_for_registry && !is_own_machine(call.host) &&
                  !contains(Cluster(cluster).connect_nodes(), call.host)) {
         if (call.host.starts_with("connect-") && parse_number<int>(call.host.substr(8))) {
           text.add_problem(
               problems, command.offset,
-              told(format("expected one of the workers {}, found {}",
+              told(Phrase("expected one of the workers {}, found {}",
                           logquake::joined(Cluster(cluster).connect_nodes()), call.host)));
         } else {
           text.add_notice(problems, command.offset,
@@ -127,7 +127,7 @@ std::vector<TypedCommand> read_commands(const PlacedText& text, const std::strin
     }
   }
   if (read.commands.empty() && read.problems.empty() && !text.text.empty())
-    text.add_problem(problems, 0, told("expected a command, found none"));
+    text.add_problem(problems, 0, told(Phrase("expected a command, found none")));
   return std::move(read.commands);
 }
 
@@ -145,7 +145,7 @@ void read_invoked_commands(const Value& document, KafkaPlan& plan, Problems& pro
     const auto commands = read_commands(text, "fault.invoke.argument", plan.cluster, problems);
     if (commands.size() > 1) {
       text.add_problem(problems, commands[1].offset,
-                       "fault.invoke.argument: expected one command, found more");
+                       Phrase("fault.invoke.argument: expected one command, found more"));
     }
     prepare_for(commands, plan);
   }

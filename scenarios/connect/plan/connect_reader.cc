@@ -58,7 +58,7 @@ void judge(const PlacedConnector& connector, const std::string& usual_name, cons
   };
   const bool is_exactly_once = has_exactly_once_sources(plan);
   if (const auto unmet = connect::unmet_exactly_once(connector.config, is_exactly_once))
-    connector.fail(problems, unmet->key, format("{} Expected {}", unmet->message, unmet->expected));
+    connector.fail(problems, unmet->key, Phrase("{} Expected {}", unmet->message, unmet->expected));
   if (const std::string key = "transaction.boundary";
       !is_exactly_once && connector.config.contains(key))
     connector.tell(problems, key, "has no effect without exactly.once.source.support=enabled");
@@ -105,7 +105,7 @@ void note_created_topics(const std::map<std::string, std::string>& settings, Kaf
 std::string read_debezium(const Value& document, TableReader& table, bool is_real) {
   const auto version = workers_debezium(document);
   if (table.value("debezium") != nullptr && !connect::parse_debezium_version(version)) {
-    table.fail_expected("debezium", "a version such as \"3.3\"");
+    table.fail_expected("debezium", Phrase("a version such as \"3.3\""));
     return {};
   }
   if (const auto* release = table.table_value().find("debezium_release");
@@ -163,11 +163,11 @@ void read_connect(TableReader& root, KafkaPlan& plan) {
   if (table->boolean("standalone", false)) {
     plan.cluster.standalone_connectors.emplace();
     if (plan.cluster.connect_workers > 1)
-      table->fail("workers", format("expected 1 with standalone = true, found {}",
+      table->fail("workers", Phrase("expected 1 with standalone = true, found {}",
                                     plan.cluster.connect_workers));
   }
   plan.operations.restarts_failed = table->boolean("restarts_failed", true);
-  if (plan.cluster.brokers == 0) root.fail("connect", "Connect needs a [cluster]");
+  if (plan.cluster.brokers == 0) root.fail("connect", Phrase("Connect needs a [cluster]"));
   plan.operations.connect = Cluster(plan.cluster).connect_address();
   const auto effective = Cluster(plan.cluster).worker_settings().properties;
   plan.effective_worker_settings = read_properties(effective).values();
@@ -212,11 +212,12 @@ PlannedConnectors read_connectors(TableReader& root, KafkaPlan& plan, DatabaseUs
     const auto text = table.placed_text("json");
     const auto name = table.text("name", format("connector-{}", plan.operations.names.size() + 1));
     if (!table.has("json")) {
-      table.fail("json", "a connector needs its JSON");
+      table.fail("json", Phrase("a connector needs its JSON"));
       continue;
     }
     if (text.source != nullptr && text.source->is_missing) continue;
-    if (plan.cluster.connect_workers == 0) root.fail("connector", "a connector needs [connect]");
+    if (plan.cluster.connect_workers == 0)
+      root.fail("connector", Phrase("a connector needs [connect]"));
     auto connector = read_connector(text, name, format("{}.json", table.path()));
     let_in(connector, plan, users, table.problems());
     note_created_topics(connector.config, plan);

@@ -39,19 +39,19 @@ class CurlReader {
       const auto& [word, offset] = command_.words[option.word];
       if (!contains(curl_body_options, option.name) &&
           !contains(other_modelled_curl_options, option.name))
-        return ShellProblem{offset, format("curl {} is not modelled", word)};
-      if (option.lacks_value) return ShellProblem{offset, format("curl {} needs a value", word)};
+        return ShellProblem{offset, Phrase("curl {} is not modelled", word)};
+      if (option.lacks_value) return ShellProblem{offset, Phrase("curl {} needs a value", word)};
       if (auto why = take(option.name, option.value))
         return ShellProblem{command_.words[option.value_word].offset, std::move(*why)};
     }
-    if (call_.host.empty()) return ShellProblem{command_.offset, "curl needs a URL"};
+    if (call_.host.empty()) return ShellProblem{command_.offset, Phrase("curl needs a URL")};
     if (call_.request.method.empty())
       call_.request.method = call_.request.body.empty() ? "GET" : "POST";
     return std::nullopt;
   }
 
   /// Why not.
-  std::optional<std::string> take(const std::string& name, const std::string& value) {
+  std::optional<Phrase> take(const std::string& name, const std::string& value) {
     const std::string small = lower_case(value);
     call_.shows_head |= name == "i";
     call_.fails |= name == "f";
@@ -69,13 +69,13 @@ class CurlReader {
     } else if (file != command_.files.end()) {
       call_.request.body = file->second;
     } else {
-      return format("there is no file {0}: write it first, with cat > {0} <<EOF", value.substr(1));
+      return kafka::tools::no_such_file(value.substr(1));
     }
     return std::nullopt;
   }
 
-  std::optional<std::string> take_url(std::string_view url) {
-    if (!call_.host.empty()) return format("expected one URL, found also \"{}\"", url);
+  std::optional<Phrase> take_url(std::string_view url) {
+    if (!call_.host.empty()) return Phrase("expected one URL, found also \"{}\"", url);
     if (const auto scheme = url.find("://"); scheme != url.npos) url.remove_prefix(scheme + 3);
     const std::string_view place = url.substr(0, url.find('/'));
     call_.request.path = place.size() < url.size() ? url.substr(place.size()) : "/";

@@ -159,7 +159,7 @@ Mirror read_mirror(TableReader& parameters, const KafkaPlan& plan,
     }
   }
   parameters.fail("checker",
-                  format("{} cannot be compared with {}: {}", mirror.from, mirror.to, why));
+                  Phrase("{} cannot be compared with {}: {}", mirror.from, mirror.to, why));
   return mirror;
 }
 

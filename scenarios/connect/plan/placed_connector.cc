@@ -136,9 +136,9 @@ std::size_t PlacedConnector::offset_of(const std::string& key) const {
   return place == places.end() ? 0 : text.offset_of(place->second.line, place->second.column);
 }
 
-void PlacedConnector::fail(Problems& problems, const std::string& key, const std::string& message,
+void PlacedConnector::fail(Problems& problems, const std::string& key, const Phrase& message,
                            const ProblemCause& cause) const {
-  text.add_problem(problems, offset_of(key), format("{}: {}: {}", path, key, message), cause);
+  text.add_problem(problems, offset_of(key), Phrase("{}: {}: {}", path, key, message), cause);
 }
 
 void PlacedConnector::tell(Problems& problems, const std::string& key,

@@ -79,7 +79,7 @@ struct PlacedConnector {
   /// Of a sink: that of each of its topics.
   std::map<std::string, std::string> tables_written() const;
   /// Adds the problem where the key stands, or at the text's beginning.
-  void fail(Problems& problems, const std::string& key, const std::string& message,
+  void fail(Problems& problems, const std::string& key, const Phrase& message,
             const ProblemCause& cause = {}) const;
   /// The same as a notice.
   void tell(Problems& problems, const std::string& key, const std::string& message) const;

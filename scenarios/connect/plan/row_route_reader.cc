@@ -45,7 +45,7 @@ RowRoute read_row_route(TableReader& parameters, const KafkaPlan& plan,
     if (dot == std::string::npos || !is_known) {
       parameters.fail(
           key,
-          format("expected \"database.table\" of a [[database]] of this scenario, found \"{}\"{}",
+          Phrase("expected \"database.table\" of a [[database]] of this scenario, found \"{}\"{}",
                  table, dot == std::string::npos ? in_a_database(table, plan) : ""));
     }
   }
@@ -54,7 +54,7 @@ RowRoute read_row_route(TableReader& parameters, const KafkaPlan& plan,
   if (const auto found = plan.operations.connectors.size(); found < source_and_sink) {
     parameters.fail(
         "checker",
-        format("rows need a source and a sink to get from {} to {}: expected at least {} "
+        Phrase("rows need a source and a sink to get from {} to {}: expected at least {} "
                "[[connector]]s, found {}",
                route.from, route.to, source_and_sink, found));
   }
@@ -65,15 +65,14 @@ RowRoute read_row_route(TableReader& parameters, const KafkaPlan& plan,
                (route.carriers.empty() || route.carriers.contains(connector.name));
       });
   if (!is_polled && !captures_of(plan, connectors).empty()) {
-    parameters.fail(
-        "checker",
-        "\"rows-converge\" is for a JDBC source; for a CDC connector use \"table-is-mirrored\"");
+    parameters.fail("checker", Phrase("\"rows-converge\" is for a JDBC source; for a CDC connector "
+                                      "use \"table-is-mirrored\""));
   }
   if (has_twin_databases(plan.cluster))
     route.obscured = Phrase("two servers have a database of the same name");
   if (!route.obscured.empty()) {
     parameters.fail("checker",
-                    format("rows of {} cannot be compared with those of {}: {}; without this "
+                    Phrase("rows of {} cannot be compared with those of {}: {}; without this "
                            "[[expect]] the run reports how many records each sink has written",
                            route.from, route.to, route.obscured));
   }

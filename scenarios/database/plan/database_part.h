@@ -23,7 +23,7 @@ class DatabaseServerPart : public ServerPart {
     parameters.everything();
     parameters.fail(
         "checker",
-        format(R"("{}" needs the modelled database: remove it, or runtime = "real")", name));
+        Phrase("\"{}\" needs the modelled database: remove it, or runtime = \"real\"", name));
     return true;
   }
   std::vector<CheckerFactory> checkers() const override {

@@ -18,7 +18,7 @@ void read_server_settings(TableReader& table, ClusterDatabaseServer& server) {
   if (!server.my_cnf.empty()) {
     table.fail(
         "my_cnf",
-        format("{} already has a my.cnf from an earlier [[database]]: expected one per `server`",
+        Phrase("{} already has a my.cnf from an earlier [[database]]: expected one per `server`",
                server.node));
   }
   server.my_cnf = my_cnf.text;
@@ -35,9 +35,8 @@ void check_server_settings(TableReader& table, const ClusterDatabaseServer& serv
 
 void read_database_runtime(TableReader& table, bool is_real) {
   if (table.choice("runtime", {"model", "real"}, "") == "model" && is_real)
-    table.fail(
-        "runtime",
-        "another [[database]] is real, and the databases of a scenario are all real or all models");
+    table.fail("runtime", Phrase("another [[database]] is real, and the databases of a scenario "
+                                 "are all real or all models"));
   if (!table.text("image").empty() && !is_real)
     table.problems().inform(
         table.place_of("image"),
@@ -102,17 +101,17 @@ void read_databases(TableReader& root, KafkaPlan& plan, DatabaseUsers& users,
       continue;
     if (namesake != nullptr && namesake > &*server && is_new)
       table.fail("name",
-                 format("{} has a database \"{}\" too: expected this [[database]] before that one",
+                 Phrase("{} has a database \"{}\" too: expected this [[database]] before that one",
                         namesake->node, name));
     server->databases.push_back({name, sql.text});
-    if (!is_new) table.fail("name", format("database \"{}\" is defined twice", name));
+    if (!is_new) table.fail("name", Phrase("database \"{}\" is defined twice", name));
     if (is_new) {
       // For a real server, the model's attempt only tells which tables and users to expect.
       for (const auto& refused : trial.create(node, name, sql.text)) {
         if (is_real) break;
         const auto cause = script_refusal(refused.error);
         sql.add_problem(table.problems(), refused.offset,
-                        format("{}.sql: {}", table.path(), cause.detail), cause);
+                        Phrase("{}.sql: {}", table.path(), cause.detail), cause);
       }
       if (const auto& notice = trial.notice(); notice && !is_real)
         sql.add_notice(table.problems(), notice->offset,

@@ -28,15 +28,15 @@ void read_engine(TableReader& table, ClusterDatabaseServer& server, const KafkaP
   const auto* engine =
       database::engine_named(lower_case(table.text("engine", std::string(server.engine->name))));
   if (engine == nullptr) {
-    table.fail_expected("engine", R"("mariadb" or "postgres")");
+    table.fail_expected("engine", Phrase("\"mariadb\" or \"postgres\""));
   } else if (!is_first && engine != server.engine) {
     table.fail(
         "engine",
-        format("{} has another engine in an earlier [[database]]: expected a different `server`",
+        Phrase("{} has another engine in an earlier [[database]]: expected a different `server`",
                server.node));
   } else if (is_first && engine == &database::postgres_engine) {
     if (plan.postgres == nullptr)
-      table.fail("engine", R"(this kit has no PostgreSQL: expected "mariadb")");
+      table.fail("engine", Phrase("this kit has no PostgreSQL: expected \"mariadb\""));
     server.engine = engine;
     server.port = engine->port;
     server.user = table.text("user", std::string(engine->admin_user));
@@ -54,18 +54,19 @@ void read_postgres_keys(TableReader& table, ClusterDatabaseServer& server, const
     for (const auto* key : {"postgresql_conf", "disk_size", "version", "decoderbufs"}) {
       if (table.has(key))
         table.fail(key,
-                   format("{} is MariaDB, and this key needs engine = \"postgres\"", server.node));
+                   Phrase("{} is MariaDB, and this key needs engine = \"postgres\"", server.node));
     }
     return;
   }
   if (table.value("my_cnf") != nullptr)
-    table.fail("my_cnf", format("{} is PostgreSQL: expected `postgresql_conf`", server.node));
+    table.fail("my_cnf", Phrase("{} is PostgreSQL: expected `postgresql_conf`", server.node));
   if (size) server.disk_size = disk_size_in(*size);
-  if (size && server.disk_size == 0) table.fail_expected("disk_size", "a size such as \"512MB\"");
+  if (size && server.disk_size == 0)
+    table.fail_expected("disk_size", Phrase("a size such as \"512MB\""));
   if (conf.text.empty()) return;
   if (!server.postgresql_conf.empty())
     table.fail("postgresql_conf",
-               format("{} already has one from an earlier [[database]]: expected one per `server`",
+               Phrase("{} already has one from an earlier [[database]]: expected one per `server`",
                       server.node));
   server.postgresql_conf = conf.text;
   if (is_real || plan.postgres == nullptr) return;
@@ -76,10 +77,10 @@ void read_postgres_keys(TableReader& table, ClusterDatabaseServer& server, const
 void read_standby(TableReader& table, ClusterDatabaseServer& standby, const KafkaPlan& plan) {
   const auto& primary = *server_named(plan.cluster, standby.primary);
   if (server_named(plan.cluster, standby.node) != nullptr)
-    table.fail("server", format("server \"{}\" is already defined", standby.node));
+    table.fail("server", Phrase("server \"{}\" is already defined", standby.node));
   if (!primary.primary.empty())
     table.fail("of",
-               format("cascading standbys are not modelled: expected \"{}\"", primary.primary));
+               Phrase("cascading standbys are not modelled: expected \"{}\"", primary.primary));
   standby.engine = primary.engine;
   standby.port = primary.port;
   standby.user = primary.user;
@@ -89,7 +90,7 @@ void read_standby(TableReader& table, ClusterDatabaseServer& standby, const Kafk
   read_postgres_keys(table, standby, plan);
   if (plan.postgres != nullptr &&
       plan.postgres->configured(plan.cluster, primary, "wal_level") == "minimal")
-    table.fail("of", format("{} has wal_level=minimal: expected replica or logical", primary.node));
+    table.fail("of", Phrase("{} has wal_level=minimal: expected replica or logical", primary.node));
 }
 
 }  // namespace logquake::scenario

@@ -8,7 +8,7 @@
 #include "scenarios/common/settings_text.h"
 #include "scenarios/database/plan/postgres_reader.h"
 #include "sim/base/format.h"
-#include "sim/base/suggestion.h"
+#include "sim/base/suggested.h"
 
 namespace logquake::scenario {
 namespace {
@@ -19,26 +19,26 @@ void judge_replica(TableReader& table, const ClusterDatabaseServer& replica,
   for (const auto& other : servers) {
     names.push_back(other.node);
     if (other.node == replica.node)
-      return table.fail("server", format("server \"{}\" is already defined", replica.node));
+      return table.fail("server", Phrase("server \"{}\" is already defined", replica.node));
   }
   const auto primary = std::ranges::find(servers, replica.primary, &ClusterDatabaseServer::node);
   if (primary == servers.end()) {
-    return table.fail("of", format("no [[database]] or earlier [[replica]] is on \"{}\"{}",
-                                   replica.primary, suggestion(replica.primary, names)));
+    return table.fail("of", Phrase("no [[database]] or earlier [[replica]] is on \"{}\"{}",
+                                   replica.primary, suggested(replica.primary, names)));
   }
   const auto settings = server_settings_of(*primary);
-  if (!settings.binlog) table.fail("of", format("{} needs log_bin in its my_cnf", primary->node));
+  if (!settings.binlog) table.fail("of", Phrase("{} needs log_bin in its my_cnf", primary->node));
   if (!primary->primary.empty() && !settings.replication.logs_updates)
-    table.fail("of", format("{} needs log_slave_updates in its my_cnf", primary->node));
+    table.fail("of", Phrase("{} needs log_slave_updates in its my_cnf", primary->node));
   const auto own = server_settings_of(replica);
   if (own.character_set != settings.character_set)
-    table.fail("my_cnf", format("expected character_set_server={}, as on {}, found {}",
+    table.fail("my_cnf", Phrase("expected character_set_server={}, as on {}, found {}",
                                 settings.character_set, primary->node, own.character_set));
   for (const auto& other : servers) {
     const bool is_kin = other.node == replica.primary || !other.primary.empty();
     if (is_kin && !other.engine->has_standbys &&
         server_settings_of(other).server_id == own.server_id)
-      table.fail("my_cnf", format("{} has server_id={} too", other.node, own.server_id));
+      table.fail("my_cnf", Phrase("{} has server_id={} too", other.node, own.server_id));
   }
 }
 
@@ -62,7 +62,7 @@ void read_replicas(TableReader& root, KafkaPlan& plan) {
     }
     read_postgres_keys(table, replica, plan);
     if (replica.delay % 1s != Duration{})
-      table.fail("delay", format("expected whole seconds, found {}", to_text(replica.delay)));
+      table.fail("delay", Phrase("expected whole seconds, found {}", to_text(replica.delay)));
     const auto my_cnf = table.placed_text("my_cnf");
     replica.my_cnf = my_cnf.text;
     database::ServerSettings settings;

@@ -10,6 +10,7 @@
 #include "scenarios/database/plan/trial_server.h"
 #include "scenarios/database/workloads/sql_workload.h"
 #include "sim/base/format.h"
+#include "sim/base/suggested.h"
 #include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
@@ -80,7 +81,7 @@ std::vector<std::string> statements_in(TableReader& parameters, const database::
     }
     if (!list->is(Value::Kind::list) || statements.size() != list->elements().size() ||
         statements.empty()) {
-      parameters.fail_expected("statements", "a list of SQL statements");
+      parameters.fail_expected("statements", Phrase("a list of SQL statements"));
     }
     return statements;
   }
@@ -106,7 +107,7 @@ void read_sql(TableReader& parameters, KafkaPlan& plan, DatabaseUsers& users) {
          &*found == server || !found->primary.empty())) {
       server = &*found;
     } else {
-      parameters.fail("server", format("expected {} or the `server` of a [[replica]], found \"{}\"",
+      parameters.fail("server", Phrase("expected {} or the `server` of a [[replica]], found \"{}\"",
                                        server->node, *replica));
     }
   }
@@ -117,9 +118,8 @@ void read_sql(TableReader& parameters, KafkaPlan& plan, DatabaseUsers& users) {
     for (const auto& each : plan.cluster.databases) {
       for (const auto& database : each.databases) names.push_back(database.name);
     }
-    parameters.fail("database",
-                    format("there is no [[database]] named \"{}\"{}", connection.database,
-                           suggestion(connection.database, names)));
+    parameters.fail("database", Phrase("there is no [[database]] named \"{}\"{}",
+                                       connection.database, suggested(connection.database, names)));
   }
   // A standby has its primary's roles.
   if (server != nullptr && server->engine->has_standbys && !server->primary.empty())

@@ -28,7 +28,7 @@ PropertiesText read_own_settings(TableReader& table, const kafka::BrokerConfig& 
     const auto fits = kafka::with_own_settings(shared, {{entry.key, entry.value}});
     if (fits) continue;
     placed.add_problem(table.problems(), entry.key_place.offset,
-                       format("{}.properties: {}", table.path(), fits.error().message));
+                       Phrase("{}.properties: {}", table.path(), fits.error().message));
   }
   lines += placed.text + "\n";
   return parsed;
@@ -49,7 +49,8 @@ void read_racks(TableReader& cluster, KafkaPlan& plan) {
   const auto racks = cluster.integer("racks", 0, 0, most_brokers);
   plan.numbered_zones = cluster.integer("zones", 0, 0, most_brokers);
   if (racks > 0 && plan.numbered_zones > 0)
-    cluster.fail("zones", "expected either `racks` or `zones`, because each rack is a zone");
+    cluster.fail("zones",
+                 Phrase("expected either `racks` or `zones`, because each rack is a zone"));
   const bool has_racks =
       (cluster.boolean("rack_aware", true) && plan.numbered_zones > 0) || racks > 0;
   for (int number = 1; has_racks && number <= plan.cluster.brokers; ++number) {
@@ -64,7 +65,7 @@ void read_brokers(TableReader& root, KafkaPlan& plan) {
   auto& cluster = plan.cluster;
   auto tables = root.tables("broker");
   if (tables.empty()) return;
-  if (cluster.brokers == 0) root.fail("broker", "a broker needs a [cluster]");
+  if (cluster.brokers == 0) root.fail("broker", Phrase("a broker needs a [cluster]"));
   const auto shared = broker_config_of(cluster);
   std::set<int> seen;
   std::set<int> with_rack;  // so far only read_racks() has written lines
@@ -72,9 +73,9 @@ void read_brokers(TableReader& root, KafkaPlan& plan) {
   for (auto& table : tables) {
     const auto number = static_cast<int>(
         table.integer("id", std::ssize(seen) + 1, 1, std::max(cluster.brokers, 1)));
-    if (!seen.insert(number).second) table.fail("id", format("broker {} is defined twice", number));
+    if (!seen.insert(number).second) table.fail("id", Phrase("broker {} is defined twice", number));
     if (!table.has("id") && number > cluster.brokers && cluster.brokers > 0)
-      table.fail("id", format("expected at most {} brokers, the value of cluster.brokers",
+      table.fail("id", Phrase("expected at most {} brokers, the value of cluster.brokers",
                               cluster.brokers));
     const auto own = read_own_settings(table, shared ? *shared : kafka::BrokerConfig{},
                                        cluster.own_broker_properties[number]);
@@ -85,7 +86,7 @@ void read_brokers(TableReader& root, KafkaPlan& plan) {
   const auto homeless = without_rack(cluster, with_rack);
   if (shared && shared->rack.empty() && !homeless.empty() &&
       std::ssize(homeless) < cluster.brokers) {
-    root.fail("broker", format("Not all brokers have rack information for replica rack aware "
+    root.fail("broker", Phrase("Not all brokers have rack information for replica rack aware "
                                "assignment: expected broker.rack also for {}",
                                joined(homeless)));
   }

@@ -29,8 +29,7 @@ constexpr std::pair<std::string_view, std::string_view> compared_libraries[] = {
     {"kafka-python", "the number of duplicates, and clients that never recover from an error"},
     {"aiokafka", "the numbers of lost, failed and duplicated records, and the length of stalls"},
     {"sarama", "duplicates after a crash or a coordinator's failure"},
-    {"kafka-go",
-     "losses with acks=0 and at a shutdown, reordering, duplicates, and the length of stalls"},
+    {"kafka-go", "losses with acks=0, reordering, duplicates, and the length of stalls"},
     {"franz-go", "failed sends, duplicates after a rebalance, and the length of stalls"},
     {"kafkajs", kafkajs_differences},
     {"nestjs", kafkajs_differences}};
@@ -73,8 +72,9 @@ kafka::Config read_client_settings(TableReader& parameters, const ClusterSetting
   if (config.contains("group.protocol") && !cluster.release.features.consumer_groups) {
     if (const auto consumer = kafka::parse_consumer_config(config);
         consumer && consumer->uses_consumer_protocol)
-      parameters.fail(key,
-                      "group.protocol=consumer (KIP-848) needs cluster.version = \"4.0\" or later");
+      parameters.fail(
+          key,
+          Phrase("group.protocol=consumer (KIP-848) needs cluster.version = \"4.0\" or later"));
   }
   return config;
 }
@@ -128,7 +128,7 @@ kafka::Config read_producer(TableReader& parameters, const ClusterSettings& clus
   if (written.contains("transactional.id") ||
       boolean_value(written["enable.idempotence"]) == true) {
     if (!own.chosen.has_idempotence)
-      parameters.fail("library", format("{} has no idempotent producer", own.library),
+      parameters.fail("library", Phrase("{} has no idempotent producer", own.library),
                       {ProblemCause::Kind::unusable_setting, "enable.idempotence"});
     // Other libraries adjust their defaults. sarama wants them written, and refuses to start otherwise.
     if (own.chosen.name != "sarama") defaults.erase("acks");

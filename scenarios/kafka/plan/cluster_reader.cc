@@ -33,7 +33,7 @@ void read_zookeeper(TableReader& table, ClusterSettings& cluster) {
     } else if (line.find("observer") != std::string::npos) {
       placed.add_problem(
           table.problems(), begin,
-          "cluster.zoo_cfg: observers are supported only in scenarios with [zookeeper]");
+          Phrase("cluster.zoo_cfg: observers are supported only in scenarios with [zookeeper]"));
     } else {
       ++listed;
     }
@@ -42,7 +42,7 @@ void read_zookeeper(TableReader& table, ClusterSettings& cluster) {
   const auto servers =
       table.integer("zookeeper", std::max<std::int64_t>(listed, 1), 1, most_zookeeper_servers);
   if (listed > 0 && servers != listed) {
-    table.fail("zookeeper", format("expected {}, the number of server.N lines in zoo_cfg, found {}",
+    table.fail("zookeeper", Phrase("expected {}, the number of server.N lines in zoo_cfg, found {}",
                                    listed, servers));
   }
   cluster.zookeeper_servers = static_cast<int>(servers);
@@ -67,7 +67,7 @@ void read_cluster(TableReader& root, KafkaPlan& plan) {
         {ProblemCause::Kind::needs_real_runtime});
   for (const auto* key : {"releases", "upgrade_to"}) {
     if (table->has(key) && table->text("runtime") != "real")
-      table->fail(key, R"(expected runtime = "real" with it)");
+      table->fail(key, Phrase("expected runtime = \"real\" with it"));
   }
   plan.has_ephemeral_storage = table->boolean("ephemeral_storage", false);
   plan.sends_bytes = table->boolean("as_bytes", false);
@@ -85,7 +85,7 @@ void read_cluster(TableReader& root, KafkaPlan& plan) {
       static_cast<int>(table->integer("spare_brokers", 0, 0, most_brokers - cluster.brokers));
   cluster.brokers += plan.spare_brokers;
   if (plan.spare_brokers > 0 && table->text("runtime", "model") != "model")
-    table->fail("spare_brokers", "expected modelled brokers, found a `runtime`");
+    table->fail("spare_brokers", Phrase("expected modelled brokers, found a `runtime`"));
   read_racks(*table, plan);
   plan.is_administered = table->boolean("administered", false);
   plan.operations.admin = {
@@ -128,7 +128,7 @@ void read_topics(TableReader& root, KafkaPlan& plan) {
     }
     if (topic.replication > 0)
       durability.replicas = std::min<int>(durability.replicas, topic.replication);
-    if (plan.cluster.brokers == 0) root.fail("topic", "a topic needs a [cluster]");
+    if (plan.cluster.brokers == 0) root.fail("topic", Phrase("a topic needs a [cluster]"));
     plan.operations.topics.push_back(std::move(topic));
   }
 }

@@ -29,9 +29,9 @@ void read_features(TableReader& table, kafka::Release& release) {
       table.boolean("eligible_leader_replicas", features.eligible_leader_replicas);
   if (release.is_kafka_4()) return;
   if (features.transaction_version > 0)
-    table.fail("transaction_version", "expected 0, or version = \"4.0\" or later");
+    table.fail("transaction_version", Phrase("expected 0, or version = \"4.0\" or later"));
   if (features.eligible_leader_replicas)
-    table.fail("eligible_leader_replicas", "expected false, or version = \"4.0\" or later");
+    table.fail("eligible_leader_replicas", Phrase("expected false, or version = \"4.0\" or later"));
 }
 
 void read_controllers(TableReader& table, ClusterSettings& cluster,
@@ -87,9 +87,9 @@ void read_release(TableReader& table, const std::string& usual_version,
   const bool is_kraft = table.choice("quorum", {"zookeeper", "kraft"},
                                      asks_for_kraft ? "kraft" : "zookeeper") == "kraft";
   if (is_kafka_4 && !is_kraft)
-    table.fail(
-        "quorum",
-        format(R"(Kafka {} has no ZooKeeper mode: expected "kraft", or version = "3.9")", version));
+    table.fail("quorum",
+               Phrase("Kafka {} has no ZooKeeper mode: expected \"kraft\", or version = \"3.9\"",
+                      version));
   cluster.release = kafka::release_named(version, is_kraft || is_kafka_4);
   if (version != "3.7" && version != "4.3" && table.text("runtime") != "real")
     table.problems().leave_out(
@@ -99,7 +99,7 @@ void read_release(TableReader& table, const std::string& usual_version,
   if (const auto& level = properties["inter.broker.protocol.version"];
       !is_kraft && level.substr(0, version.size()) > version && kafka::ProtocolLevel::of(level))
     table.fail("properties",
-               format("inter.broker.protocol.version={} needs cluster.version = \"{}\"", level,
+               Phrase("inter.broker.protocol.version={} needs cluster.version = \"{}\"", level,
                       level.substr(0, version.size())));
   read_features(table, cluster.release);
   read_controllers(table, cluster, properties);

@@ -11,7 +11,7 @@ inline void require_transaction_log(TableReader& table, const ClusterSettings& c
   const auto config = broker_config_of(cluster);
   if (!config || config->transaction_topic_replication_factor <= cluster.brokers) return;
   table.fail("properties",
-             format("no transaction will ever start, because __transaction_state needs {} brokers; "
+             Phrase("no transaction will ever start, because __transaction_state needs {} brokers; "
                     "set transaction.state.log.replication.factor={} and "
                     "transaction.state.log.min.isr=1 in the cluster's properties",
                     config->transaction_topic_replication_factor, cluster.brokers));

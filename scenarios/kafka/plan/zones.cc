@@ -5,7 +5,7 @@
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_values.h"
-#include "sim/base/suggestion.h"
+#include "sim/base/suggested.h"
 
 namespace logquake::scenario {
 namespace {
@@ -17,10 +17,11 @@ NodeZones read_zone_tables(TableReader& root) {
   for (auto& table : root.tables("zone")) {
     const auto name = table.required_text("name");
     const auto nodes = table.texts("nodes");
-    if (nodes.empty()) table.fail("nodes", R"(expected a list of nodes such as ["broker-1"])");
+    if (nodes.empty())
+      table.fail("nodes", Phrase("expected a list of nodes such as [\"broker-1\"]"));
     for (const auto& node : nodes) {
       if (const auto [known, is_new] = zones.try_emplace(node, name); !is_new)
-        table.fail("nodes", format("{} is in zone {} already", node, known->second));
+        table.fail("nodes", Phrase("{} is in zone {} already", node, known->second));
     }
   }
   return zones;
@@ -75,11 +76,11 @@ void check_zones(const Value& document, const FaultTargets& targets, Problems& p
     if (name == nullptr || nodes == nullptr) continue;
     if (std::ranges::count(targets.nodes, name->text(), &FaultTarget::group) > 0)
       problems.add(name->place,
-                   format("zone.name: \"{}\" is a group of nodes already", name->text()));
+                   Phrase("zone.name: \"{}\" is a group of nodes already", name->text()));
     for (const auto& node : nodes->elements()) {
       if (!contains(names, node.text()))
-        problems.add(node.place, format("zone.nodes: no node \"{}\"{}", node.text(),
-                                        suggestion(node.text(), names)));
+        problems.add(node.place, Phrase("zone.nodes: no node \"{}\"{}", node.text(),
+                                        suggested(node.text(), names)));
     }
   }
 }

@@ -32,7 +32,7 @@ std::string too_many_replicas(int replicas, int brokers) {
 /// Adds the problem where the properties of a table have the setting; where they do not, at the
 /// table's `key`.
 void fail_setting(const Value& table, Container container, const PropertiesText& read,
-                  std::string_view setting, std::string_view key, const std::string& why,
+                  std::string_view setting, std::string_view key, const Phrase& why,
                   Problems& problems) {
   const ProblemCause cause{ProblemCause::Kind::fails_in_run};
   const auto* properties = table.find("properties");
@@ -114,12 +114,12 @@ void rehearse_topics(const KafkaPlan& plan, const Value& document, Problems& pro
     const auto& table = tables->elements()[at];
     const auto& topic = plan.operations.topics[at];
     const auto fail = [&](std::string_view key, const std::string& why) {
-      problems.add(place_under(table, key), format("topic.{}.{}: {}", at, key, why));
+      problems.add(place_under(table, key), Phrase("topic.{}.{}: {}", at, key, why));
     };
     if (topic.name.empty()) continue;  // that has been told
     if (const auto reason = kafka::reason_against_topic_name(topic.name)) fail("name", *reason);
     if (!names.insert(topic.name).second)
-      fail("name", format("Topic '{}' already exists", topic.name));
+      fail("name", Phrase("Topic '{}' already exists", topic.name));
     const int replicas =
         topic.replication > 0 ? topic.replication : config->default_replication_factor;
     if (replicas > plan.cluster.brokers)

@@ -97,7 +97,8 @@ void read_failures(TableReader& parameters, const ClientProfile& profile,
   workload.fails_every = parameters.integer("fails_every", 0, 0, most_rounds);
   if (workload.fails_every == 0) return;
   if (!workload.per_record || workload.in_background || !workload.to.empty())
-    parameters.fail("fails_every", "expected `per_record`, and neither `in_background` nor `to`");
+    parameters.fail("fails_every",
+                    Phrase("expected `per_record`, and neither `in_background` nor `to`"));
   const auto consumer = kafka::parse_consumer_config(workload.config);
   if (!consumer) return;
   const bool commits_last_poll =
@@ -114,18 +115,19 @@ void read_copying(TableReader& parameters, const ClusterSettings& cluster,
   parameters.know("producer_properties");
   if (workload.to.empty()) {
     if (parameters.has("producer_properties"))
-      parameters.fail("producer_properties", "expected a topic in `to`, found none");
+      parameters.fail("producer_properties", Phrase("expected a topic in `to`, found none"));
     return;
   }
   workload.producer = read_producer(parameters, cluster, {}, "producer_properties", &profile);
   if (boolean_value(workload.config.try_emplace("enable.auto.commit", "false").first->second) !=
       false)
-    parameters.fail("to",
-                    "a consumer that copies commits by itself: expected enable.auto.commit=false");
+    parameters.fail(
+        "to",
+        Phrase("a consumer that copies commits by itself: expected enable.auto.commit=false"));
   if (std::ranges::count(workload.topics, workload.to) > 0)
-    parameters.fail("to", "expected a topic that the group does not read");
+    parameters.fail("to", Phrase("expected a topic that the group does not read"));
   if (workload.in_background || workload.commits_after_each_poll)
-    parameters.fail("to", "expected neither `in_background` nor `commits_after_each_poll`");
+    parameters.fail("to", Phrase("expected neither `in_background` nor `commits_after_each_poll`"));
 }
 
 /// The checkers follow topics by name, so the declared topics that a ^regex matches are named too.
@@ -136,7 +138,8 @@ void name_matched_topics(TableReader& parameters, KafkaPlan& plan, ConsumeWorklo
     if (!pattern) return parameters.fail("topics", pattern.error().message);
     if (const auto config = kafka::parse_consumer_config(workload.config);
         config && !config->uses_consumer_protocol)
-      return parameters.fail("topics", "a regular expression needs group.protocol=consumer");
+      return parameters.fail("topics",
+                             Phrase("a regular expression needs group.protocol=consumer"));
     for (const auto& topic : plan.operations.topics) {
       if (pattern->matches(topic.name) && std::ranges::count(workload.topics, topic.name) == 0)
         workload.topics.push_back(topic.name);
@@ -152,22 +155,22 @@ void read_group(TableReader& parameters, KafkaPlan& plan, DatabaseUsers&) {
       written == nullptr ? format("group-{}", plan.consume.size() + 1) : written->value;
   const auto name = parameters.text("group", usual);
   if (written != nullptr && written->value != name) {
-    parameters.fail("group", format("the group is \"{}\" here and \"{}\" in the properties", name,
+    parameters.fail("group", Phrase("the group is \"{}\" here and \"{}\" in the properties", name,
                                     written->value));
   }
   group.members = static_cast<int>(parameters.integer("members", 1, 1, most_members));
   group.is_awaited = parameters.boolean("awaited", true);
   auto& workload = group.workload;
   workload.topics = parameters.texts("topics");
-  if (workload.topics.empty()) parameters.fail("topics", "expected at least one topic");
+  if (workload.topics.empty()) parameters.fail("topics", Phrase("expected at least one topic"));
   workload.processing = parameters.duration("processing", workload.processing);
   workload.commits_after_each_poll = parameters.boolean("commits_after_each_poll", false);
   workload.in_background = parameters.boolean("in_background", false);
   if (workload.in_background && workload.processing <= Duration::zero())
-    parameters.fail("in_background", "expected a `processing` time above 0, found none");
+    parameters.fail("in_background", Phrase("expected a `processing` time above 0, found none"));
   workload.per_record = parameters.boolean("per_record", false);
   if (workload.per_record && workload.processing <= Duration::zero())
-    parameters.fail("per_record", "expected a `processing` time above 0, found none");
+    parameters.fail("per_record", Phrase("expected a `processing` time above 0, found none"));
   workload.stay = parameters.duration("stay", workload.stay);
   auto profile = read_profile(parameters, plan.cluster);
   profile.consumer_defaults.try_emplace("auto.offset.reset", "earliest");
@@ -196,9 +199,10 @@ void read_group(TableReader& parameters, KafkaPlan& plan, DatabaseUsers&) {
   if (const auto why = why_never_real(workload); workload.real && !why.empty())
     parameters.fail("runtime", why);
   if (group.members > 1 && workload.config.contains("group.instance.id")) {
-    parameters.fail("members",
-                    "members with the same group.instance.id fence each other forever: expected "
-                    "one member, or a [[workload]] for each");
+    parameters.fail(
+        "members",
+        Phrase("members with the same group.instance.id fence each other forever: expected "
+               "one member, or a [[workload]] for each"));
   }
   plan.consume.push_back(std::move(group));
 }

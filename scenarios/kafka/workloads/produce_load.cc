@@ -62,7 +62,7 @@ std::vector<std::string> list_in(TableReader& parameters, std::string_view key) 
     if (element.is(Value::Kind::text)) texts.push_back(element.text());
   }
   if (!list->is(Value::Kind::list) || texts.size() != list->elements().size() || texts.empty())
-    parameters.fail_expected(key, "a list of texts");
+    parameters.fail_expected(key, Phrase("a list of texts"));
   return texts;
 }
 
@@ -80,7 +80,7 @@ void read_avro_schema(TableReader& parameters, ProduceWorkload& workload) {
   const auto schema = connect::parse_avro_schema(*std::move(json));
   if (!schema) return parameters.fail("avro_schema", schema.error().message);
   if (workload.values.empty())
-    parameters.fail("avro_schema", "expected `values` to encode with it, found none");
+    parameters.fail("avro_schema", Phrase("expected `values` to encode with it, found none"));
   for (const auto& value : workload.values) {
     const auto encoded = avro_value(statement_of(value, 1), **schema, 0);
     if (!encoded && value != "null") parameters.fail("values", encoded.error().message);
@@ -121,7 +121,7 @@ void read_produce(TableReader& parameters, KafkaPlan& plan, DatabaseUsers&) {
   workload.abort_every = parameters.integer("abort_every", 0, 0, most_rounds);
   for (const auto* key : {"per_transaction", "abort_every"}) {
     if (parameters.has(key) && !workload.config.contains("transactional.id"))
-      parameters.fail(key, "expected a transactional.id in `properties`, found none");
+      parameters.fail(key, Phrase("expected a transactional.id in `properties`, found none"));
   }
   plan.produce.push_back(std::move(workload));
 }

@@ -191,9 +191,9 @@ Result<StepClients> clients_for(const ClientCall& step, const KafkaPlan& plan) {
     return transaction_clients(step, plan);
   if (step.verb == "sql" && !step.text)
     return workload_clients(ClientKind::sql, step.subject, plan);
-  if (step.verb == shell_verb || step.verb == query_verb) {
-    if (const auto checked = check_console_step(step, plan); !checked) return checked.error();
-  } else if (step.verb != "sql") {
+  if (step.verb == shell_verb || step.verb == query_verb)
+    return StepClients{ClientKind::administrator, {0}};
+  if (step.verb != "sql") {
     if (const auto checked = check_connector_step(step, plan); !checked) return checked.error();
   } else if (!connection_to(plan, step.subject)) {
     return step_refusal(format("the scenario has no [[database]] named \"{}\"", step.subject));

@@ -60,25 +60,22 @@ ConsoleOutcome run_shell(sim::Node& node, const KafkaPlan& plan, ClientTask& tas
 
 }  // namespace
 
-Status check_console_step(const ClientCall& step, const KafkaPlan& plan) {
-  const auto refusal = [](std::string why) {
-    return Error{ErrorCode::invalid_argument, std::move(why)};
-  };
+Checked<void> check_console_step(const ClientCall& step, const KafkaPlan& plan) {
   if (step.verb == query_verb) {
     if (console_login(step, plan)) return {};
-    return refusal(format("the scenario has no database server \"{}\"", step.subject));
+    return refused(Phrase("the scenario has no database server \"{}\"", step.subject));
   }
   if (step.subject != operator_node)
-    return refusal(format("expected the node \"{}\", found \"{}\"", operator_node, step.subject));
-  if (plan.cluster.brokers == 0) return refusal("the scenario has no [cluster]");
+    return refused(Phrase("expected the node \"{}\", found \"{}\"", operator_node, step.subject));
+  if (plan.cluster.brokers == 0) return refused(Phrase("the scenario has no [cluster]"));
   // Such as kafka-server-start.sh, with which every tutorial begins.
   const auto typed = kafka::tools::read_commands(*step.text);
   if (typed.commands.empty() && !typed.notices.empty())
-    return refusal(typed.notices.front().message);
+    return refused(typed.notices.front().message);
   Problems problems("input");
   read_commands({.text = *step.text, .place = {1, 1}}, "command", plan.cluster, problems);
   if (problems.empty()) return {};
-  return refusal(problems.to_text());
+  return refused(problems.to_phrase());
 }
 
 ConsoleOutcome run_console_step(sim::Node& node, const KafkaPlan& plan, ClientTask& task,

@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "harness/document/input_error.h"
 #include "models/database/wire/result_set.h"
 #include "scenarios/common/client_inbox.h"
 #include "scenarios/common/database_users.h"
@@ -17,8 +18,7 @@ namespace logquake::scenario {
 inline constexpr std::string_view shell_verb = "shell";
 inline constexpr std::string_view query_verb = "query";
 
-/// Errors: invalid_argument.
-Status check_console_step(const ClientCall& step, const KafkaPlan& plan);
+Checked<void> check_console_step(const ClientCall& step, const KafkaPlan& plan);
 
 struct ConsoleOutcome {
   std::string printed{};

@@ -37,7 +37,7 @@ void check_posts(const PlacedText& text, const std::string& path, Problems& prob
     for (const auto& problem : found) {
       if (problem.is_limit)
         text.add_problem(problems, command.offset,
-                         format("{}: {}: {}", path, problem.key, problem.message));
+                         Phrase("{}: {}: {}", path, problem.key, problem.message));
     }
   }
 }

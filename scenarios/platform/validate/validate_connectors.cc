@@ -19,6 +19,7 @@
 #include "sim/base/properties_text.h"
 #include "sim/base/regex.h"
 #include "sim/base/setting_values.h"
+#include "sim/base/suggested.h"
 #include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
@@ -42,7 +43,7 @@ class ConnectorValidation : Validation {
     std::set<std::string> names;
     for (const auto& connector : connectors) {
       if (!connector.name.empty() && !names.insert(connector.name).second)
-        connector.fail(problems, "name", format("Connector {} already exists", connector.name));
+        connector.fail(problems, "name", Phrase("Connector {} already exists", connector.name));
     }
   }
 
@@ -56,8 +57,8 @@ class ConnectorValidation : Validation {
     if (connector.is_log_based()) return check_included_tables(connector);
     if (!databases.has_database(database)) {
       connector.fail(problems, "connection.url",
-                     format("there is no [[database]] \"{}\"{}", database,
-                            suggestion(database, database_names())));
+                     Phrase("there is no [[database]] \"{}\"{}", database,
+                            suggested(database, database_names())));
     } else if (connector.is_source()) {
       check_source(connector, database);
     } else {
@@ -69,8 +70,8 @@ class ConnectorValidation : Validation {
     if (database.empty() || databases.is_broken(database)) return;
     if (!databases.has_database(database))
       return connector.fail(problems, "database.dbname",
-                            format("there is no [[database]] \"{}\"{}", database,
-                                   suggestion(database, database_names())));
+                            Phrase("there is no [[database]] \"{}\"{}", database,
+                                   suggested(database, database_names())));
     check_included_tables(connector);
     const auto* server = server_of(plan.cluster, database);
     if (server == nullptr || !has_wal(*server) ||
@@ -78,14 +79,14 @@ class ConnectorValidation : Validation {
       return;
     if (const auto level = databases.setting(server->node, "wal_level"); level != "logical")
       connector.fail(problems, "database.hostname",
-                     format("the task will fail: {} has wal_level = {}; write postgresql_conf = "
+                     Phrase("the task will fail: {} has wal_level = {}; write postgresql_conf = "
                             "'wal_level = logical'",
                             server->node, level));
     if (const auto plugin = connector.value("plugin.name");
         (plugin.empty() || plugin == "decoderbufs") && !server->has_decoderbufs)
       connector.fail(
           problems, "plugin.name",
-          format("the task will fail: {} has no decoderbufs, the default plugin; write "
+          Phrase("the task will fail: {} has no decoderbufs, the default plugin; write "
                  "\"plugin.name\": \"pgoutput\", or decoderbufs = true in its [[database]]",
                  server->node),
           cured_by("plugin.name", "pgoutput"));
@@ -156,7 +157,8 @@ class ConnectorValidation : Validation {
     const auto mode = connector.value("mode");
     const auto tables = connector.tables_read(databases);
     if (mode.starts_with("timestamp") && connector.value("timestamp.column.name").empty())
-      connector.fail(problems, "mode", "this mode needs timestamp.column.name, which is not set");
+      connector.fail(problems, "mode",
+                     Phrase("this mode needs timestamp.column.name, which is not set"));
     for (const auto& table : tables) {
       check_column_types(connector, table);
       if (mode.ends_with("incrementing"))
@@ -168,8 +170,8 @@ class ConnectorValidation : Validation {
       alone.config["table.whitelist"] = name;
       if (!alone.tables_read(databases).empty()) continue;
       connector.fail(problems, "table.whitelist",
-                     format("there is no table \"{}\" in {}{}", name, database,
-                            suggestion(name, databases.tables(database))));
+                     Phrase("there is no table \"{}\" in {}{}", name, database,
+                            suggested(name, databases.tables(database))));
     }
   }
 
@@ -191,7 +193,7 @@ class ConnectorValidation : Validation {
       connector.fail(problems, "query", to_string(alone.error()));
     } else if (const auto asked = refusal(connector.value("query") + bounded); !asked) {
       connector.fail(problems, "query",
-                     format("{}; the connector appends its own WHERE clause to the query, so write "
+                     Phrase("{}; the connector appends its own WHERE clause to the query, so write "
                             "SELECT * FROM (your query) AS t",
                             to_string(asked.error())));
     }
@@ -211,8 +213,8 @@ class ConnectorValidation : Validation {
     if (wanted.empty()) return;
     if (std::none_of(wanted.begin(), wanted.end(), is_there)) {
       connector.fail(problems, key,
-                     format("the table {}.{} has no column \"{}\"{}", database, table,
-                            wanted.front(), suggestion(wanted.front(), columns)));
+                     Phrase("the table {}.{} has no column \"{}\"{}", database, table,
+                            wanted.front(), suggested(wanted.front(), columns)));
       return;
     }
     const auto is_sound = [&](const std::string& name) {
@@ -222,7 +224,7 @@ class ConnectorValidation : Validation {
         std::any_of(wanted.begin(), wanted.end(), is_sound))
       return;
     connector.fail(problems, key,
-                   format("the column {} of {}.{} is nullable, so the task rejects it; make it NOT "
+                   Phrase("the column {} of {}.{} is nullable, so the task rejects it; make it NOT "
                           "NULL, or write \"validate.non.null\": \"false\"",
                           wanted.front(), database, table),
                    cured_by("validate.non.null", "false"));
@@ -251,7 +253,7 @@ class ConnectorValidation : Validation {
             lower_case(connector.value("table.types")).find("view") != std::string::npos)
           continue;
         connector.fail(problems, "topics",
-                       format("rows of \"{}\" go to {}, which is a view, and the sink looks for "
+                       Phrase("rows of \"{}\" go to {}, which is a view, and the sink looks for "
                               "tables only; write \"table.types\": \"VIEW\"",
                               topic, table),
                        cured_by("table.types", "VIEW"));
@@ -259,7 +261,7 @@ class ConnectorValidation : Validation {
         const auto cure = connector.is_cdc_sink() ? cured_by("schema.evolution", "basic")
                                                   : cured_by("auto.create", "true");
         connector.fail(problems, "topics",
-                       format("rows of \"{}\" go to the table {}, which does not exist; write "
+                       Phrase("rows of \"{}\" go to the table {}, which does not exist; write "
                               "\"{}\": \"{}\", or create it in the database's sql",
                               topic, table, cure.subject, cure.detail),
                        cure);
@@ -297,7 +299,7 @@ class ConnectorValidation : Validation {
         for (const auto& column : databases.columns(source.database(), from)) {
           if (there.contains(lower_case(column))) continue;
           sink.fail(problems, "topics",
-                    format("the table {} lacks the column \"{}\" of {}.{}; add it, or write "
+                    Phrase("the table {} lacks the column \"{}\" of {}.{}; add it, or write "
                            "\"auto.evolve\": \"true\"",
                            table, column, source.database(), from),
                     cured_by("auto.evolve", "true"));

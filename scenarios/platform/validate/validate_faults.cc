@@ -10,7 +10,7 @@
 #include "scenarios/platform/workloads/cluster_operations.h"
 #include "scenarios/platform/workloads/kafka_actions.h"
 #include "sim/base/format.h"
-#include "sim/base/suggestion.h"
+#include "sim/base/suggested.h"
 
 namespace logquake::scenario {
 namespace {
@@ -49,23 +49,23 @@ class FaultValidation : Validation {
   void check_partition(const TopicForecast& forecast, const Value& value,
                        const std::string& partition, const std::string& path) {
     if (const auto trouble = forecast.trouble_with_partition(partition); !trouble.empty())
-      problems.add(value.place, format("{}: {}", path, trouble));
+      problems.add(value.place, Phrase("{}: {}", path, trouble));
   }
 
   void check_action(const TopicForecast& forecast, const Value& invoke, const std::string& path) {
     const auto action = text_at(invoke, "action");
     const auto argument = text_at(invoke, "argument");
-    const auto fail = [&](const std::string& message) {
+    const auto fail = [&](const Phrase& message) {
       const auto* value = invoke.find("argument");
       problems.add(value == nullptr ? invoke.place : value->place,
-                   format("{}.argument: {}", path, message));
+                   Phrase("{}.argument: {}", path, message));
     };
     if (const auto wrong = cluster_operation_problem(action, argument, plan); !wrong.empty()) {
       fail(wrong);
     } else if (action == "restart-connector") {
       const auto& names = plan.operations.names;
       if (std::find(names.begin(), names.end(), argument) == names.end())
-        fail(format("no connector is called \"{}\"{}", argument, suggestion(argument, names)));
+        fail(Phrase("no connector is called \"{}\"{}", argument, suggested(argument, names)));
     } else if (action == run_sql_action) {
       if (const auto server = server_for_sql(plan, argument); !server) fail(server.error().message);
       note_ignored_variables(argument, problems);
@@ -88,7 +88,7 @@ class FaultValidation : Validation {
     } else if (action == "drop-table") {
       const auto database = argument.substr(0, argument.find('.'));
       if (!databases.has_database(database) || database.size() + 1 >= argument.size())
-        fail(format("expected DATABASE.TABLE of this scenario, found \"{}\"", argument));
+        fail(Phrase("expected DATABASE.TABLE of this scenario, found \"{}\"", argument));
     } else if (const auto order = read_order(argument)) {
       if (const auto slip = slip_in(action, *order)) fail(*slip);
     }

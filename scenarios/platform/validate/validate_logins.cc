@@ -50,7 +50,7 @@ void validate_connector_login(const Validation& validation, const PlacedConnecto
   if (!where) return;
   if (&connector.engine() != server_named(validation.plan.cluster, where->host)->engine) {
     return connector.fail(validation.problems, connector.description().host_setting,
-                          format("{} has another engine than this connector is for: expected "
+                          Phrase("{} has another engine than this connector is for: expected "
                                  "engine = \"{}\" in its [[database]]",
                                  where->host, connector.engine().name));
   }
@@ -73,7 +73,7 @@ void validate_workload_logins(const Validation& validation) {
     const auto* password = table.find("password");
     if (refusal.empty()) continue;
     validation.problems.add(password == nullptr ? table.place : password->place,
-                            format("{}.password: {}", path, refusal));
+                            Phrase("{}.password: {}", path, refusal));
   }
 }
 

@@ -5,7 +5,7 @@
 
 #include "scenarios/platform/validate/validation.h"
 #include "sim/base/format.h"
-#include "sim/base/suggestion.h"
+#include "sim/base/suggested.h"
 
 namespace logquake::scenario {
 namespace {
@@ -51,7 +51,7 @@ class ComparedTableValidation : Validation {
       for (const char* key : {"from", "to", "table"}) {
         if (!databases.is_view(text_at(table, key))) continue;
         problems.add(table.find(key)->place,
-                     format("{}.{}: expected a table, found the view {}, whose rows are not "
+                     Phrase("{}.{}: expected a table, found the view {}, whose rows are not "
                             "compared; `run-sql` shows them",
                             path, key, text_at(table, key)));
       }
@@ -63,8 +63,8 @@ class ComparedTableValidation : Validation {
     const auto* value = table.find(key);
     if (value == nullptr || !value->is(Value::Kind::text) || known.empty()) return;
     if (std::find(known.begin(), known.end(), value->text()) != known.end()) return;
-    problems.add(value->place, format("{}.{}: {} \"{}\"{}", path, key, complaint, value->text(),
-                                      suggestion(value->text(), known)));
+    problems.add(value->place, Phrase("{}.{}: {} \"{}\"{}", path, key, complaint, value->text(),
+                                      suggested(value->text(), known)));
   }
 
   bool has_unknown_tables() const {

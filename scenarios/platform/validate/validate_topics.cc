@@ -17,7 +17,7 @@ void check_subscription(const TopicForecast& forecast, const Value& topics, cons
   if (topics.text().starts_with('^')) return;  // a pattern may wait for topics that come later
   for (const auto& topic : list_value(topics.text())) {
     if (const auto trouble = forecast.trouble_with_reading(topic); !trouble.empty())
-      problems.add(topics.place, format("{}.topics: {}", path, trouble));
+      problems.add(topics.place, Phrase("{}.topics: {}", path, trouble));
   }
 }
 
@@ -43,7 +43,7 @@ void validate_topic_names(const Validation& validation, const TopicForecast& for
     if (connector.is_source()) continue;
     if (!connector.value("topics.regex").empty() && connector.matched_topics.empty()) {
       connector.fail(validation.problems, "topics.regex",
-                     format("matches no whole topic name; the scenario's topics: {}",
+                     Phrase("matches no whole topic name; the scenario's topics: {}",
                             forecast.names().empty() ? "none" : quoted_list(forecast.names())));
     }
     for (const auto& topic : list_value(connector.value("topics"))) {

@@ -63,7 +63,8 @@ SlotReader SlotReader::read(TableReader& parameters, const KafkaPlan& plan) {
   if (const auto* host = server_of(plan.cluster, database); host != nullptr && has_wal(*host)) {
     reader.server = as_operator(*host);
   } else if (!database.empty()) {
-    parameters.fail_expected("database", "the name of a [[database]] with engine = \"postgres\"");
+    parameters.fail_expected("database",
+                             Phrase("the name of a [[database]] with engine = \"postgres\""));
   }
   reader.server.database = without_server(database);
   reader.publication = parameters.required_text("publication");

@@ -19,6 +19,7 @@
 #include "scenarios/kafka/plan/transaction_needs.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
+#include "sim/base/suggested.h"
 #include "sim/base/suggestion.h"
 
 namespace logquake::scenario {
@@ -46,11 +47,12 @@ class ServiceReader {
     service.relay_every = table.optional_duration("outbox_every", 1ms);
     service.replay = table.text("replay");
     for (const auto* key : {"outbox_every", "replay"}) {
-      if (table.has(key) && !table.has("database")) table.fail(key, "needs a `database`");
+      if (table.has(key) && !table.has("database")) table.fail(key, Phrase("needs a `database`"));
     }
     if (service.database && !service.replay.empty()) {
       if (std::ranges::count(service.replay, '?') != 2)
-        table.fail_expected("replay", "a query with two ?, for the audience and for the last id");
+        table.fail_expected("replay",
+                            Phrase("a query with two ?, for the audience and for the last id"));
       if (const auto refusal = trial_.refusal(service.database->database, service.replay);
           !refusal.empty())
         table.fail("replay", refusal);
@@ -58,9 +60,9 @@ class ServiceReader {
     for (auto& endpoint : table.tables("endpoint")) {
       const auto path = endpoint.required_text("path");
       if (endpoint.has("path") && !path.starts_with('/'))
-        endpoint.fail_expected("path", "a path such as \"/orders\"");
+        endpoint.fail_expected("path", Phrase("a path such as \"/orders\""));
       if (!service.endpoints.emplace(path, read_handler(endpoint, service)).second)
-        endpoint.fail("path", "the service already has that path");
+        endpoint.fail("path", Phrase("the service already has that path"));
     }
     for (auto& listener : table.tables("listener")) read_listener(listener, service);
     for (auto& job : table.tables("job")) read_job(job, service);
@@ -73,7 +75,7 @@ class ServiceReader {
     for (const auto& [text, path, step] : calls_) {
       if (const auto why = missing_endpoint(plan_, step.subject, step.arguments.front());
           !why.empty())
-        text.add_problem(problems, step.offset, format("{}.do: {}", path, why));
+        text.add_problem(problems, step.offset, Phrase("{}.do: {}", path, why));
     }
   }
 
@@ -81,7 +83,7 @@ class ServiceReader {
   void check_transactional(TableReader& table, const services::Service& service) const {
     require_transaction_log(table, kafka_.cluster);
     if (service.listeners.empty() || service.relay_every)
-      table.fail("properties", format("transactional.id (transaction-id-prefix) is modelled only "
+      table.fail("properties", Phrase("transactional.id (transaction-id-prefix) is modelled only "
                                       "for listeners, but this service has {}",
                                       service.relay_every ? "an outbox relay" : "none"));
     if (service.instances > 1)
@@ -103,7 +105,8 @@ class ServiceReader {
                                  bool is_listener = false) {
     const auto text = table.placed_text("do");
     const auto name = table.optional_text("handler");
-    if (table.has("do") == name.has_value()) table.fail("do", "expected either `do` or `handler`");
+    if (table.has("do") == name.has_value())
+      table.fail("do", Phrase("expected either `do` or `handler`"));
     if (name) {
       std::vector<std::string> known;
       for (const auto& [each, handler] : handlers_) {
@@ -115,7 +118,7 @@ class ServiceReader {
         };
       }
       table.fail("handler",
-                 format("this program has no handler \"{}\"{}", *name, suggestion(*name, known)));
+                 Phrase("this program has no handler \"{}\"{}", *name, suggested(*name, known)));
       return {};
     }
     auto script = services::Script::parse(text.text);
@@ -132,7 +135,7 @@ class ServiceReader {
         calls_.emplace_back(text, table.path(), step);
     }
     for (const auto& [offset, message] : script.problems)
-      text.add_problem(table.problems(), offset, format("{}.do: {}", table.path(), message));
+      text.add_problem(table.problems(), offset, Phrase("{}.do: {}", table.path(), message));
     return script.handler();
   }
 
@@ -151,8 +154,8 @@ class ServiceReader {
 
   void read_listener(TableReader& table, services::Service& service) {
     services::Listener listener{table.texts("topics"), table.text("group", service.name)};
-    if (listener.topics.empty()) table.fail("topics", "expected the topics to consume");
-    if (kafka_.cluster.brokers == 0) table.fail("topics", "a listener needs a [cluster]");
+    if (listener.topics.empty()) table.fail("topics", Phrase("expected the topics to consume"));
+    if (kafka_.cluster.brokers == 0) table.fail("topics", Phrase("a listener needs a [cluster]"));
     listener.handler = read_handler(table, service, true);
     listener.is_own_code = table.has("handler") && !kafka_.has_former_defaults;
     const auto steps = services::Script::parse(table.placed_text("do").text).steps;
@@ -189,8 +192,8 @@ class ServiceReader {
       listener.ack_mode = services::AckMode::record;  // S-LSN-9
       if (lower_case(listener.consumer.at("enable.auto.commit")) == "true")
         table.fail("properties",
-                   "enable.auto.commit=true in a transactional listener is not modelled: it "
-                   "commits offsets outside the transaction");
+                   Phrase("enable.auto.commit=true in a transactional listener is not modelled: it "
+                          "commits offsets outside the transaction"));
     }
     service.listeners.push_back(std::move(listener));
   }
@@ -208,7 +211,7 @@ class ServiceReader {
     if (std::ranges::count(
             std::array{table.has("cron"), table.has("fixed_rate"), table.has("fixed_delay")},
             true) != 1)
-      table.fail("name", "expected one of `cron`, `fixed_rate` and `fixed_delay`");
+      table.fail("name", Phrase("expected one of `cron`, `fixed_rate` and `fixed_delay`"));
     if (auto lock = table.table("shedlock")) job.lock = read_lock(*lock, service);
     if (auto quartz = table.table("quartz")) {
       job.quartz.emplace();
@@ -217,17 +220,19 @@ class ServiceReader {
       job.quartz->misfire = one_of<scheduling::MisfirePolicy>(*quartz, "misfire",
                                                               {"fire-now", "do-nothing", "ignore"});
       if (job.lock || table.has("fixed_delay"))
-        table.fail("quartz", "cannot be combined with `shedlock` or `fixed_delay`");
+        table.fail("quartz", Phrase("cannot be combined with `shedlock` or `fixed_delay`"));
     }
     if ((job.lock || job.quartz) && !service.database)
-      table.fail("name", "its lock needs the service's `database`");
+      table.fail("name", Phrase("its lock needs the service's `database`"));
     if ((job.lock || job.quartz) && service.database &&
         server_named(kafka_.cluster, service.database->address.host)->engine !=
             &database::mariadb_engine)
       table.fail(
           "name",
-          "ShedLock and Quartz on PostgreSQL are not modelled: expected a MariaDB `database`");
-    if (!jobs_.insert(job.name).second) table.fail("name", "a job with that name already exists");
+          Phrase(
+              "ShedLock and Quartz on PostgreSQL are not modelled: expected a MariaDB `database`"));
+    if (!jobs_.insert(job.name).second)
+      table.fail("name", Phrase("a job with that name already exists"));
     service.jobs.push_back({std::move(job), read_handler(table, service)});
   }
 
@@ -241,10 +246,10 @@ class ServiceReader {
     lock.is_kept_alive = table.boolean("keep_alive", false);
     lock.locked_by = table.text("locked_by");
     if (lock.at_least_for > lock.at_most_for)
-      table.fail("at_least_for", "lockAtLeastFor is longer than lockAtMostFor");
+      table.fail("at_least_for", Phrase("lockAtLeastFor is longer than lockAtMostFor"));
     if (lock.is_kept_alive && lock.at_most_for < 30s)
       table.fail("keep_alive",
-                 "Can not use KeepAliveLockProvider with lockAtMostFor shorter than 30s");
+                 Phrase("Can not use KeepAliveLockProvider with lockAtMostFor shorter than 30s"));
     if (!service.database) return lock;
     const auto refusal = trial_.refusal(
         service.database->database, "SELECT name, lock_until, locked_at, locked_by FROM shedlock");

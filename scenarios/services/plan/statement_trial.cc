@@ -10,7 +10,7 @@
 #include "models/database/values/engine_kind.h"
 #include "scenarios/common/operator_plan.h"
 #include "sim/base/format.h"
-#include "sim/base/suggestion.h"
+#include "sim/base/suggested.h"
 
 namespace logquake::scenario {
 
@@ -28,7 +28,7 @@ std::optional<database::ConnectionSettings> StatementTrial::database_in(
     }
   }
   if (table.has(key))
-    table.fail(key, format("no [[database]] is called \"{}\"{}", name, suggestion(name, known)));
+    table.fail(key, Phrase("no [[database]] is called \"{}\"{}", name, suggested(name, known)));
   return std::nullopt;
 }
 

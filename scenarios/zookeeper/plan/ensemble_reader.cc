@@ -61,11 +61,11 @@ void compare(TableReader& table, const Size& size, const ServerSettings& setting
   const auto voters = count(settings.servers, false);
   const auto observers = count(settings.servers, true);
   if (table.has("servers") && size.servers != voters)
-    table.fail("servers", format("zoo_cfg names {} voting servers", voters));
+    table.fail("servers", Phrase("zoo_cfg names {} voting servers", voters));
   if (table.has("observers") && size.observers != observers)
-    table.fail("observers", format("zoo_cfg names {} observers", observers));
+    table.fail("observers", Phrase("zoo_cfg names {} observers", observers));
   if (voters + observers > most_servers)
-    table.fail("zoo_cfg", format("{} servers at most", most_servers));
+    table.fail("zoo_cfg", Phrase("{} servers at most", most_servers));
 }
 
 // The simulated machines have names of their own, by which faults find them.
@@ -111,7 +111,7 @@ ReadEnsemble read_ensemble(TableReader& root) {
     size.observers = table->integer("observers", size.observers, 0, most_servers);
     if (size.servers < 2 && size.observers > 0 &&
         table->text("zoo_cfg").find("server.") == std::string::npos) {
-      table->fail("observers", "ZooKeeper starts no observers beside a single server");
+      table->fail("observers", Phrase("ZooKeeper starts no observers beside a single server"));
       size.observers = 0;
     }
     read.settings = settings_in(*table, size);

@@ -4,7 +4,7 @@ import { batch, signal } from "@preact/signals";
 import { second } from "../scene/picture";
 import { Session } from "./session";
 import { type Calls, type Progress, Refusal, type Setup, type Shown, type Simulator } from "./simulator";
-import { words } from "./words";
+import { worded, words } from "./words";
 
 /** The measures of two runs with the same faults and the same length. */
 export interface Comparison {
@@ -80,7 +80,7 @@ export class PlayedSession extends Session {
       const refusals: string[] = [];
       for (const step of steps) {
         const progress = await this.simulator.call("step", { words: step });
-        refusals.push(...progress.refusals);
+        refusals.push(...progress.refusals.map(worded));
         await this.take(progress);
         this.script = progress;
       }
@@ -130,7 +130,7 @@ export class PlayedSession extends Session {
       this.setup.value = { toml: request.toml, set: request.set, seed: request.seed, steps: progress.steps };
       this.is_finished = false;
       this.outcome.value = undefined;
-      this.refusal.value = progress.refusals.join("\n");
+      this.refusal.value = progress.refusals.map(worded).join("\n");
       this.clock.reset(progress.facts, progress.began_ns, progress.now_ns, progress.now_ns);
     });
     await this.take({ ...progress, facts: [] });

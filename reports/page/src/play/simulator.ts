@@ -5,6 +5,7 @@ import { parsed } from "../data/run";
 import type { Frame } from "../scene/film";
 import type { Subject, Text } from "../scene/picture";
 import type { Fact } from "./fact";
+import { worded } from "./words";
 
 export interface Setup {
   toml: string;
@@ -26,7 +27,7 @@ export interface Progress {
   steps: string[];
   /** By each node that a fault has named. */
   roles: Record<string, { group: string; rank: number }>;
-  refusals: string[];
+  refusals: Text[];
   facts: (Fact | Frame)[];
 }
 
@@ -118,8 +119,8 @@ export class Simulator {
   /** One at a time, in the order of the calls. */
   call<Name extends keyof Calls>(name: Name, request: Calls[Name][0]): Promise<Calls[Name][1]> {
     const done = this.last.then(async () => {
-      const reply = parsed(await this.exchange(JSON.stringify({ ...request, call: name }))) as { error?: string };
-      if (reply.error !== undefined) throw new Refusal(reply.error);
+      const reply = parsed(await this.exchange(JSON.stringify({ ...request, call: name }))) as { error?: Text };
+      if (reply.error !== undefined) throw new Refusal(worded(reply.error));
       return reply as Calls[Name][1];
     });
     this.last = done.catch(() => undefined);

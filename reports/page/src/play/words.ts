@@ -4,6 +4,8 @@ import { effect, signal } from "@preact/signals";
 import { playground as entries } from "korean";
 import type { Bilingual } from "../data/block";
 import { words_in_korean } from "../data/korean";
+import { in_language } from "../scene/parts";
+import type { Text } from "../scene/picture";
 import type { Language } from "../scene/words";
 import { english } from "./english";
 import { stored, store } from "./storage";
@@ -22,6 +24,7 @@ export function switch_language(): void {
 
 export const words = (): Words => (language.value === "ko" ? korean : english);
 export const said = (text: Bilingual): string => text[language.value] || text.en;
+export const worded = (text: Text): string => in_language(language.value, text);
 
 /** Returns the engine's texts in the reader's language. */
 export const translated = <Texts>(english: Texts & { ko: Texts }): Texts => (language.value === "ko" ? english.ko : english);
