@@ -1,5 +1,5 @@
 logquake_library(programs
-  SOURCES command.cc invocation.cc loader_child.cc loader_image.cc loader_process.cc program_tls.cc real_host.cc
+  SOURCES command.cc invocation.cc loader_child.cc loader_image.cc loader_process.cc program_tls.cc real_host.cc same_processor.cc
     start_up_snapshots.cc turn_cache.cc
     disk_export.cc prepared_volume.cc run_alone.cc user_cache.cc version_shims.cc
     image/image_cache.cc image/image_config.cc image/image_launch.cc image/image_layout.cc image/image_limits.cc

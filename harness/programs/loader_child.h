@@ -47,6 +47,7 @@ class LoaderChild {
   /// After that: a copy of the process, in a group of its own. It goes on with the first turn.
   Result<LoaderChild> fork_copy(const LoaderFd& volume, std::uint64_t seed) const;
 
+  pid_t group() const { return id_; }
   int channel() const { return channel_.get(); }
 
   /// Blocks until the first of them has ended, and returns its status as waitpid() does.

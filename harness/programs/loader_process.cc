@@ -7,6 +7,7 @@
 #include <cerrno>
 #include <csignal>
 
+#include "harness/programs/same_processor.h"
 #include "sim/base/format.h"
 
 namespace logquake::scenario {
@@ -15,7 +16,9 @@ using loader::FrameKind;
 
 std::vector<ProgramFrame> LoaderProcess::turn(const std::vector<ProgramFrame>& input) {
   const auto now = input.empty() ? 0 : input.back().at;
+  std::optional<SameProcessor> together;
   if (child_) {
+    together.emplace(child_->group(), processor_);
     if (++turns_ % turns_per_reaping == 0 && killed_by_ == 0) killed_by_ = child_->reap();
     send(input);
   } else {

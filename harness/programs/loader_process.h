@@ -45,7 +45,8 @@ class LoaderProcess final : public ProgramProcess {
   int stop_signal_;
   std::optional<LoaderChild> child_;
   std::int64_t turns_ = 0;
-  int killed_by_ = 0;  // a signal from outside
+  int processor_ = -1;  // to which its processes are pinned
+  int killed_by_ = 0;   // a signal from outside
   std::string outgoing_;
   std::array<char, 1 << 16> incoming_{};
   std::string_view unread_;  // of incoming_
