@@ -61,16 +61,17 @@ std::vector<std::string> programs_to_double(const std::vector<Step>& steps, cons
 
 /// Two copies of a consumer overlap only with two partitions, which a topic without settings gets.
 void set_copies(const std::vector<std::string>& programs, const std::vector<Step>& steps,
-                int copies, Value& scenario) {
+                int copies, int partitions, Value& scenario) {
   for (const auto& name : programs)
     effects::named_table(scenario, "program", name).set("copies", Value::of_integer(copies));
-  for (const auto& topic : copies == 1 ? std::vector<Value>() : tables_at(scenario, "topic")) {
+  for (const auto& topic : partitions == 1 ? std::vector<Value>() : tables_at(scenario, "topic")) {
     const auto name = text_at(topic, "name");
     const auto is_read = [&name](const Step& each) {
       return each.kind == Step::Kind::fetch && each.topic == name;
     };
     if (topic.entries().size() == 1 && std::ranges::any_of(steps, is_read))
-      effects::named_table(scenario, "topic", name).set("partitions", Value::of_integer(2));
+      effects::named_table(scenario, "topic", name)
+          .set("partitions", Value::of_integer(partitions));
   }
 }
 
@@ -95,7 +96,7 @@ class RaceAttack {
       if (!serial) continue;
       overlap(pair, trial, serial->observation, 1);
       if (doubled_.empty() || !can_double_) continue;
-      trial.adapt = copies_as(2);
+      trial.adapt = copies_as(2, 2);
       if (const auto two = run_on_two_copies(pair, trial)) overlap(pair, trial, *two, 2);
     }
     for (const auto& program : held_) {
@@ -108,9 +109,9 @@ class RaceAttack {
   }
 
  private:
-  std::function<void(Value&)> copies_as(int copies) const {
-    return [programs = doubled_, steps = attacks_.steps(), copies](Value& scenario) {
-      set_copies(programs, steps, copies, scenario);
+  std::function<void(Value&)> copies_as(int copies, int partitions) const {
+    return [programs = doubled_, steps = attacks_.steps(), copies, partitions](Value& scenario) {
+      set_copies(programs, steps, copies, partitions, scenario);
     };
   }
 
@@ -125,7 +126,7 @@ class RaceAttack {
           effect = {.place = effect.place, .check = Effect::Check::ignore};
       }
     }
-    trial.adapt = copies_as(1);
+    trial.adapt = copies_as(1, 1);
     // The input before the race has long ended then.
     if (!pair.sql.empty())
       trial.faults.steps.push_back({sim::AtInstant{calm_.first_input + trial.plan.every - 2s},
@@ -191,6 +192,15 @@ class RaceAttack {
         std::ranges::none_of(run.deviations.front().differences, is_surplus)) {
       can_double_ = false;
       leave_out("on two copies, which differ from one without any overlap", run);
+      return std::nullopt;
+    }
+    // A service that stores its offsets has a row for each partition, also on one copy.
+    auto alone = trial;
+    alone.adapt = copies_as(1, 2);
+    if (const auto control = log_.bench.run({alone}, "one copy with two partitions").front();
+        has_failure(control)) {
+      can_double_ = false;
+      leave_out("on two copies, because a second partition alone changes the outcome", control);
       return std::nullopt;
     }
     const auto repeated = step_of_both_copies(run.observation);
