@@ -38,7 +38,7 @@ def test_each_station_shows_what_its_text_names(page: Page, address: str, number
     assert not page.texts("#next-station")
 
 
-@pytest.mark.parametrize("number", [7, 26])
+@pytest.mark.parametrize("number", [7, 26, 37])
 def test_a_phone_keeps_the_picture_in_view(page: Page, address: str, number: int) -> None:
     page.resize(390, 720)
     open_lesson(page, address, number)

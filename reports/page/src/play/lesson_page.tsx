@@ -35,6 +35,11 @@ function Narration({ lesson, sightings }: { lesson: Lesson; sightings: LessonRun
   );
 }
 
+/** The narration and the picture then share the screen. */
+function show_on_phone(): void {
+  if (matchMedia("(max-width: 1000px)").matches) document.getElementById("watch")?.scrollIntoView();
+}
+
 function Tour({ clock, lesson, run, finish }: { clock: Clock; lesson: Lesson; run: LessonRun; finish?: () => void }) {
   const text = words();
   const passed = run.sightings.filter(({ at_ns }) => at_ns <= clock.cursor.value);
@@ -42,9 +47,10 @@ function Tour({ clock, lesson, run, finish }: { clock: Clock; lesson: Lesson; ru
   const go_on = () => {
     clock.seek(Math.max(clock.cursor.value, next.at_ns - 1.5 * second * clock.speed.value));
     void clock.play();
-    // On a phone, the narration and the picture then share the screen.
-    if (matchMedia("(max-width: 1000px)").matches) document.getElementById("watch")!.scrollIntoView();
+    show_on_phone();
   };
+  // The run may also reach a station by itself. The picture appears with this panel, so that waits for a frame.
+  useEffect(() => void (finish && requestAnimationFrame(show_on_phone)), [passed.length]);
   return (
     <>
       {passed.length === 0 && <p class="soft">{text.watch_about}</p>}
