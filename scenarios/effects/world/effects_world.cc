@@ -137,7 +137,9 @@ class EffectsWorld : public World {
           if (alive) items_.note_topic(event);
           if (!alive || !*alive) return;
           log_.on_fact(event, items_.now());
-          items_.on_fact(event, log_.is_tested(event.node_name));
+          const bool is_tested = log_.is_tested(event.node_name);
+          items_.on_fact(event, is_tested);
+          if (is_tested) ++events_in_vain_;
         });
   }
 
@@ -152,7 +154,7 @@ class EffectsWorld : public World {
                          progress_, [this] { return items_.has_lag(); });
       client.run();
       progress_.is_finished = true;
-      changed_ = simulation_.now();
+      note_progress();
       for (;;) node.sleep_for(1h);
     });
   }
@@ -172,9 +174,11 @@ class EffectsWorld : public World {
       next_comparison_ = now + (now < changed_ + 30s ? 1s : 10s);
       refresh();
       const auto missing = std::ranges::count_if(result_->deviations, may_heal);
-      if (std::exchange(missing_, missing) > missing) changed_ = now;
+      if (std::exchange(missing_, missing) > missing) note_progress();
     }
-    return (missing_ == 0 && now > changed_ + 2s) || now > changed_ + patience;
+    // Chosen: thousands of attempts. A consumer that retries without a pause would take most of a test's time.
+    const bool is_spinning = !plan_.malformed_topic.empty() && events_in_vain_ > 50'000;
+    return ((missing_ == 0 || is_spinning) && now > changed_ + 2s) || now > changed_ + patience;
   }
 
   std::vector<report::Flow> flows(bool has_settled) const override {
@@ -199,6 +203,11 @@ class EffectsWorld : public World {
   }
 
  private:
+  void note_progress() const {
+    changed_ = simulation_.now();
+    events_in_vain_ = 0;
+  }
+
   report::Flow flow_of(const Input& input, bool has_settled) const {
     report::Flow flow{.kind = report::PipelineStage::leads_to,
                       .from = input.title(),
@@ -297,6 +306,7 @@ class EffectsWorld : public World {
   std::map<std::string, std::string> read_errors_;
   // The runner polls is_settled().
   mutable Instant changed_{};
+  mutable std::int64_t events_in_vain_ = 0;  // of the tested programs, since then
   mutable Instant next_comparison_{};
   mutable std::int64_t compared_ = -1;
   mutable std::int64_t missing_ = 0;
