@@ -13,6 +13,7 @@
 #include "harness/run/allow_programs.h"
 #include "harness/run/runner.h"
 #include "harness/scenario/fault_writer.h"
+#include "harness/scenario/tls_table.h"
 #include "harness/scenario/without_bans.h"
 #include "reports/judge/judge.h"
 #include "reports/plain_text.h"
@@ -110,8 +111,11 @@ Value Workbench::document_of(const Trial& trial, Problems& problems) const {
   document.set("length", Value::of_text(logquake::to_text(trial.length)));
   document.set("strategy", Value::of_text(trial.strategy));
   if (aligns_start_ups(trial)) align_start_ups(document, trial.restart_slot);
+  // The user's own certificates were not valid a year earlier.
+  const bool is_earlier =
+      trial.has_earlier_clock && tls_files_of(document, {}).value_or(TlsFiles()) == TlsFiles();
   if (trial.plan.is_varied)
-    document.set("start", Value::of_text(other_start(scenario_, trial.has_earlier_clock)));
+    document.set("start", Value::of_text(other_start(scenario_, is_earlier)));
   if (!trial.faults.steps.empty())
     document.set("fault", *scenario::to_value(trial.faults).find("fault"));
   return document;
