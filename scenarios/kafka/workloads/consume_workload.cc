@@ -59,9 +59,10 @@ void work_beside_commits(sim::Node& node, const ConsumeWorkload& workload,
 }
 
 /// A shutdown cancels kafka-go's ReadMessage(). If the call has taken a record and sent its commit,
-/// it returns an error instead of that record.
-void cancel_read(WorkloadConsumer& consumer, sim::Random& random) {
-  if (consumer.model() == nullptr || !random.chance({1, 2})) return;
+/// it returns an error instead of that record. A call that begins after the cancellation does so
+/// only if two selects go that way.
+void cancel_read(WorkloadConsumer& consumer, bool was_waiting, sim::Random& random) {
+  if (!was_waiting && !random.chance({1, 4})) return;
   const auto records = consumer.model()->poll(10ms);  // chosen: the round trip of that commit
   if (!records || records->empty()) return;
   const auto& taken = records->front();
@@ -245,6 +246,9 @@ sim::Program consume_client(ConsumeWorkload workload, std::shared_ptr<Progress> 
     };
     ClientTurns turns(node, *progress, {});
     ConsumerSteps steps(node, *progress, consumer);
+    const bool commits_in_read =
+        workload.commits_received == Duration::zero() && consumer->model() != nullptr;
+    bool has_caught_up = true;
     for (bool has_turn = false;;) {
       // When the steps are over it polls freely, so that the run can check what the group reads.
       if (progress->inbox && !std::exchange(has_turn, true)) turns.next();
@@ -257,7 +261,7 @@ sim::Program consume_client(ConsumeWorkload workload, std::shared_ptr<Progress> 
       if (workload.stay > Duration::zero() && !progress->is_stopped && node.now() >= leaves_at) {
         // Some vanish without a word: their sessions have to end.
         if (!stays.chance({1, 3})) {
-          if (workload.commits_received == Duration::zero()) cancel_read(*consumer, stays);
+          if (commits_in_read) cancel_read(*consumer, has_caught_up, stays);
           consumer->close();
         }
         consumer = join();
@@ -267,6 +271,8 @@ sim::Program consume_client(ConsumeWorkload workload, std::shared_ptr<Progress> 
       // What no retry mends ends the application, and its supervisor starts it again.
       if (!records) node.exit(format("poll: {}", to_string(records.error())));
       progress->done_so_far += static_cast<std::int64_t>(records->size());
+      if (commits_in_read)
+        has_caught_up = records->empty() || !consumer->has_more_of_fetch(records->back());
       has_turn = steps.deliver(*records, task.get());
       if (!records->empty()) process(*records);
       if (progress->inbox && !has_turn) turns.end_round();
