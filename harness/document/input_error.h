@@ -11,8 +11,8 @@
 namespace logquake::scenario {
 
 struct InputError {
-  using Code = ErrorCode;
-  ErrorCode code = ErrorCode::invalid_argument;
+  using Code = Error::Code;
+  Code code = Code::invalid_argument;
   Phrase message;
 };
 

@@ -39,9 +39,9 @@ TEST(Journal, TellsEachLineThatIsWrong) {
   const auto found = problems.sorted();
   ASSERT_EQ(found.size(), 4U);
   EXPECT_EQ(to_string(found[0]), "journal.txt:2:1: journal: nowhere has no listener");
-  EXPECT_NE(found[1].message.find("no earlier than the previous line"), std::string::npos);
-  EXPECT_NE(found[2].message.find("two hexadecimal digits"), std::string::npos);
-  EXPECT_NE(found[3].message.find("found \"shouts\""), std::string::npos);
+  EXPECT_NE(found[1].message.text().find("no earlier than the previous line"), std::string::npos);
+  EXPECT_NE(found[2].message.text().find("two hexadecimal digits"), std::string::npos);
+  EXPECT_NE(found[3].message.text().find("found \"shouts\""), std::string::npos);
 }
 
 TEST(Journal, LeavesOutALastLineThatIsNotWhole) {
