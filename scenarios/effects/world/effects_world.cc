@@ -16,6 +16,7 @@
 #include "scenarios/effects/workloads/input_client.h"
 #include "scenarios/effects/workloads/mongodb_setup.h"
 #include "scenarios/program_traffic/facts.h"
+#include "scenarios/program_traffic/world/hopeless_wait.h"
 #include "scenarios/user_programs/facts.h"
 #include "scenarios/user_programs/workloads/start_up_facts.h"
 #include "sim/base/contains.h"
@@ -177,8 +178,8 @@ class EffectsWorld : public World {
       if (std::exchange(missing_, missing) > missing) note_progress();
     }
     // Chosen: thousands of attempts. A consumer that retries without a pause would take most of a test's time.
-    const bool is_spinning = !plan_.malformed_topic.empty() && events_in_vain_ > 50'000;
-    return ((missing_ == 0 || is_spinning) && now > changed_ + 2s) || now > changed_ + patience;
+    *is_hopeless_ = !plan_.malformed_topic.empty() && missing_ > 0 && events_in_vain_ > 50'000;
+    return *is_hopeless_ || (missing_ == 0 && now > changed_ + 2s) || now > changed_ + patience;
   }
 
   std::vector<report::Flow> flows(bool has_settled) const override {
@@ -300,6 +301,7 @@ class EffectsWorld : public World {
   Fields variables_;
   std::shared_ptr<SharedResult> result_;
   std::shared_ptr<bool> has_begun_ = std::make_shared<bool>(false);
+  std::shared_ptr<bool> is_hopeless_ = traffic::HopelessWait::of(simulation_);
   ProgramLog log_;
   ItemLog items_;
   Progress progress_;
