@@ -121,7 +121,7 @@ TEST_F(Play, TimeIsDraggedBackIntoAStep) {
 TEST_F(Play, RefusesCommandsAndSettingsInKorean) {
   const auto korean = [](const Json& text) { return text.at(1).get<std::string>(); };
   const auto refusal = [&](const std::string& command) {
-    return korean(call("step", {{"words", "shell operator: " + command}})["refusals"].at(0));
+    return korean(call("step", {{"words", "shell operator-1: " + command}})["refusals"].at(0));
   };
   const auto kraft = preset("kraft");
 

@@ -79,9 +79,9 @@ const Input inputs[] = {
      "2:1 KAFKA_CFG_NUM_PARTITIONS: unknown setting; did you mean \"num.partitions\"?\n"},
     {"a password for TLS", kafka::check_broker_settings,
      "listeners=SSL://:9093\nssl.keystore.password=secret\n",
-     "1:11 listeners: the protocol of this listener is SSL, and TLS is not modelled; "
-     "expected PLAINTEXT or SASL_PLAINTEXT, found \"SSL://:9093\"\n"
-     "* accepted without effect here: listeners, ssl.keystore.password\n"},
+     "* line 1: listeners: TLS applies to programs and to real clients of `logquake serve`, with "
+     "a test CA or the files of [tls] in place of the key stores\n"
+     "* accepted without effect here: ssl.keystore.password\n"},
     {"a topic with a misspelt name", kafka::check_topic_settings, "retention.msec=1000\n",
      "1:1 retention.msec: unknown setting; did you mean "
      "\"retention.ms\"?\n"},

@@ -16,8 +16,8 @@ from collections.abc import Callable, Iterator
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from typing import Any
 
-import psycopg2  # type: ignore[import-untyped]
-from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition  # type: ignore[import-not-found]
+import psycopg2
+from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition
 
 IS_FIXED = sys.argv[2] == "fixed"
 KAFKA = {"bootstrap.servers": "kafka:9092"}

@@ -1,6 +1,7 @@
 #include "commands/serve/client_sockets.h"
 
 #include <deque>
+#include <tuple>
 #include <utility>
 
 #include "sim/base/format.h"
@@ -27,7 +28,7 @@ ClientSockets::~ClientSockets() {
 void ClientSockets::admit(const std::string& door, std::string host, ListeningPort::Socket socket,
                           std::unique_ptr<TlsEdge> tls) {
   boost::system::error_code trouble;
-  socket.set_option(boost::asio::ip::tcp::no_delay(true), trouble);
+  std::ignore = socket.set_option(boost::asio::ip::tcp::no_delay(true), trouble);
   if (socket.non_blocking(true, trouble)) return;
   if (clients_.size() >= Visitors::most)
     return say_(
@@ -156,7 +157,7 @@ void ClientSockets::drop(const Handle& client) {
   if (!std::exchange(client->has_said_all, true)) tell(*client, JournalEntry::Kind::closes);
   tell(*client, JournalEntry::Kind::closes);
   boost::system::error_code ignored;
-  client->socket.close(ignored);
+  std::ignore = client->socket.close(ignored);
   client->answers.clear();
   clients_.erase(client->number);
   entrance_.count_clients(clients_.size());

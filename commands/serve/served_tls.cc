@@ -10,7 +10,8 @@ Result<std::unique_ptr<ServedTls>> ServedTls::create(const TlsFiles& files) {
   const auto authority = TlsAuthority::create(files, TlsAuthority::Randomness::real);
   if (!authority) return Error{authority.error().code, "[tls]: " + authority.error().message};
   std::error_code missing;
-  std::string folder = std::filesystem::temp_directory_path(missing) / "logquake-tls-XXXXXX";
+  std::string folder = std::filesystem::temp_directory_path(missing) / "logquake-tls-";
+  folder.append(6, 'X');
   if (missing || ::mkdtemp(folder.data()) == nullptr)
     return Error{ErrorCode::io_error,
                  "no folder takes the test CA's certificate; set TMPDIR to a writable one"};

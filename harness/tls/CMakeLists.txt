@@ -1,5 +1,6 @@
 # The server's side of TLS, for programs and for `logquake serve`. The browser's build does not link it.
 if(EMSCRIPTEN)
+  add_library(logquake::tls INTERFACE IMPORTED GLOBAL)
   return()
 endif()
 logquake_library(tls
