@@ -16,7 +16,6 @@
 #include "scenarios/effects/workloads/input_client.h"
 #include "scenarios/effects/workloads/mongodb_setup.h"
 #include "scenarios/program_traffic/facts.h"
-#include "scenarios/program_traffic/world/hopeless_wait.h"
 #include "scenarios/user_programs/facts.h"
 #include "scenarios/user_programs/workloads/start_up_facts.h"
 #include "sim/base/contains.h"
@@ -138,9 +137,7 @@ class EffectsWorld : public World {
           if (alive) items_.note_topic(event);
           if (!alive || !*alive) return;
           log_.on_fact(event, items_.now());
-          const bool is_tested = log_.is_tested(event.node_name);
-          items_.on_fact(event, is_tested);
-          if (is_tested) ++events_in_vain_;
+          items_.on_fact(event, log_.is_tested(event.node_name));
         });
   }
 
@@ -155,7 +152,7 @@ class EffectsWorld : public World {
                          progress_, [this] { return items_.has_lag(); });
       client.run();
       progress_.is_finished = true;
-      note_progress();
+      changed_ = simulation_.now();
       for (;;) node.sleep_for(1h);
     });
   }
@@ -175,11 +172,9 @@ class EffectsWorld : public World {
       next_comparison_ = now + (now < changed_ + 30s ? 1s : 10s);
       refresh();
       const auto missing = std::ranges::count_if(result_->deviations, may_heal);
-      if (std::exchange(missing_, missing) > missing) note_progress();
+      if (std::exchange(missing_, missing) > missing) changed_ = now;
     }
-    // Chosen: thousands of attempts. A consumer that retries without a pause would take most of a test's time.
-    *is_hopeless_ = !plan_.malformed_topic.empty() && missing_ > 0 && events_in_vain_ > 50'000;
-    return *is_hopeless_ || (missing_ == 0 && now > changed_ + 2s) || now > changed_ + patience;
+    return (missing_ == 0 && now > changed_ + 2s) || now > changed_ + patience;
   }
 
   std::vector<report::Flow> flows(bool has_settled) const override {
@@ -204,11 +199,6 @@ class EffectsWorld : public World {
   }
 
  private:
-  void note_progress() const {
-    changed_ = simulation_.now();
-    events_in_vain_ = 0;
-  }
-
   report::Flow flow_of(const Input& input, bool has_settled) const {
     report::Flow flow{.kind = report::PipelineStage::leads_to,
                       .from = input.title(),
@@ -301,14 +291,12 @@ class EffectsWorld : public World {
   Fields variables_;
   std::shared_ptr<SharedResult> result_;
   std::shared_ptr<bool> has_begun_ = std::make_shared<bool>(false);
-  std::shared_ptr<bool> is_hopeless_ = traffic::HopelessWait::of(simulation_);
   ProgramLog log_;
   ItemLog items_;
   Progress progress_;
   std::map<std::string, std::string> read_errors_;
   // The runner polls is_settled().
   mutable Instant changed_{};
-  mutable std::int64_t events_in_vain_ = 0;  // of the tested programs, since then
   mutable Instant next_comparison_{};
   mutable std::int64_t compared_ = -1;
   mutable std::int64_t missing_ = 0;

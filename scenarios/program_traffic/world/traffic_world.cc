@@ -9,7 +9,6 @@
 #include "scenarios/program_traffic/views/activity.h"
 #include "scenarios/program_traffic/views/driver_history.h"
 #include "scenarios/program_traffic/views/seen_clients.h"
-#include "scenarios/program_traffic/world/hopeless_wait.h"
 #include "sim/base/phrase.h"
 
 namespace logquake::scenario::traffic {
@@ -53,7 +52,6 @@ class TrafficWorld : public World {
                                   .has_had_faults = processes_->has_had_faults(),
                                   .have_all_exited = have_all_exited()});
     if (drivers_) is_over_ = are_drivers_done(now);
-    is_over_ |= *is_hopeless_;
     return is_over_;
   }
 
@@ -172,7 +170,6 @@ class TrafficWorld : public World {
   bool has_other_checks_;
   // The runner polls is_settled(); a timer of our own would change the run.
   mutable CatchUp catch_up_;
-  std::shared_ptr<bool> is_hopeless_ = HopelessWait::of(simulation_);
   mutable Instant next_sample_{};
   mutable bool is_over_ = false;
 };
