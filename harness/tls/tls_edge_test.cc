@@ -23,8 +23,8 @@ class Tls : public testing::Test {
     std::string failure{};
   };
 
-  Tls() { std::filesystem::create_directories(folder_); }
-  ~Tls() override { std::filesystem::remove_all(folder_); }
+  void SetUp() override { std::filesystem::create_directories(folder_); }
+  void TearDown() override { std::filesystem::remove_all(folder_); }
 
   std::shared_ptr<TlsAuthority> authority(const TlsFiles& files = {},
                                           Randomness randomness = Randomness::seeded) {
