@@ -20,8 +20,8 @@ def with_second_program(folder: pathlib.Path, name: str, command: list[str], key
     (["sh", "-c", "echo broken; exit 3"], "", "ui-1: crash loop: exit code 3; it printed: broken"),
     (["sh", "-c", "echo broken; exit 3"], "exits = [0]",
      "ui-1 exited with code 3 (`exits` does not list it); it printed: broken"),
-    (["python3", "-c", CONNECT.format(("10.1.2.3", 443))], "",
-     ("ui-1: unsupported: 10.1.2.3:443 (no simulated server has that address): name the node or [[program]] that "
+    (["python3", "-c", CONNECT.format(("10.1.2.3", 9042))], "",
+     ("ui-1: unsupported: 10.1.2.3:9042 (no simulated server has that address): name the node or [[program]] that "
      'stands for it, as in hosts = { "10.1.2.3" = "NAME" }')),
 ], ids=["crash-loop", "forbidden-exit", "obstacle"])
 def test_a_frontend_that_ends_the_run_is_turned_off(tmp_path: pathlib.Path, command: list[str], keys: str,
