@@ -66,6 +66,8 @@ std::map<std::string, std::string> exemptions() {
        "effects.race, effects.retries, "
        "effects.rounds, program.entrypoint, program.image, stub.protocol, "
        "stub.port, stub.route, stub.status, produce.avro_schema, produce.headers"},
+      {"only `logquake test` reads them; conformance/programs tests it",
+       "test.input, test.peers, test.prepare, test.samples, test.seed_data"},
       {"it tests real client libraries; conformance/programs draws it",
        "retriable_faults.hold_transactions"},
       {"accepted and listed as left out, but not simulated",
