@@ -120,10 +120,13 @@ def measure(case: Case, seed: int, runtime: str = "model") -> Outcome:
 
 
 def closest(case: Case, real: Outcome) -> Outcome:
-    """Returns the outcome of the first of 20 model seeds that agrees with the real one, or else the nearest."""
+    """Returns the outcome of the first of 20 model seeds that agrees with the real one, or else the nearest.
+
+    If the real library loses records, a seed that loses some too is nearer than any other.
+    """
     tried = []
     for seed in range(case.seed, case.seed + 20):
         tried.append(measure(case, seed))
         if not differences(tried[-1], real):
             break
-    return min(tried, key=lambda each: len(differences(each, real)))
+    return min(tried, key=lambda each: (real.lost > 0 and each.lost == 0, len(differences(each, real))))
