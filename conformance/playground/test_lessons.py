@@ -46,6 +46,7 @@ def test_a_phone_keeps_the_picture_in_view(page: Page, address: str, number: int
         go_to_station(page, station)
         page.save(f"phone-{number:02}-{station}")
         assert page.run(IS_IN_VIEW)
+        assert page.run("return document.querySelector(arguments[0]).checkVisibility()", f"#stations li:nth-child({station})")
 
 
 def test_a_list_is_typed_as_its_hint_shows_it_and_a_solved_lesson_gives_no_further_fix(page: Page, address: str) -> None:

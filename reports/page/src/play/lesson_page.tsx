@@ -25,11 +25,12 @@ function Picture({ clock, lesson, run }: { clock: Clock; lesson: Lesson; run: Le
   );
 }
 
+/** Several stations may share the latest instant. */
 function Narration({ lesson, sightings }: { lesson: Lesson; sightings: LessonRun["sightings"] }) {
   return (
     <ol id="stations" aria-live="polite">
-      {sightings.map(({ station }, index) => (
-        <li key={station} value={index + 1}><Marked text={said(lesson.stations[station])} /></li>
+      {sightings.map(({ station, at_ns }, index) => (
+        <li key={station} value={index + 1} class={at_ns < sightings.at(-1)!.at_ns ? "earlier" : ""}><Marked text={said(lesson.stations[station])} /></li>
       ))}
     </ol>
   );
