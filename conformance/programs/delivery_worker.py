@@ -229,6 +229,9 @@ def consume(topic: str, delay: float) -> None:
         if "threads" in OPTIONS:
             threading.Thread(target=handle_and_commit, args=(consumer, message)).start()
             continue
+        if "spin-on-malformed" in OPTIONS and not message.value().endswith(b"}"):
+            consumer.seek(TopicPartition(topic, message.partition(), message.offset()))
+            continue
         time.sleep(delay)
         if "commit-first" in OPTIONS:
             consumer.commit(message, asynchronous=False)

@@ -26,7 +26,8 @@ def test_a_later_input_commits_past_one_that_waits(project: Project) -> None:
 
 
 def test_the_search_waits_for_a_timer(project: Project) -> None:
-    assert project.use("worker windowed").test(RECORD, code=1)["findings"][0]["harm"] == "lost"
+    findings = project.use("worker windowed").test(RECORD, code=1)["findings"]
+    assert [each["harm"] for each in findings] == ["lost", "duplicated"]
 
 
 def test_a_call_that_always_fails_is_no_pass(project: Project) -> None:

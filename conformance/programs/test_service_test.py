@@ -91,6 +91,12 @@ def test_a_malformed_record_blocks_a_consumer_that_does_not_skip_it(project: Pro
     assert [run["outcome"] for run in runs if "cannot be parsed" in run["fault"]] == ["ok"]
 
 
+def test_a_consumer_that_spins_on_a_malformed_record_is_stuck(project: Project) -> None:
+    report = project.use("worker row spin-on-malformed").test(RECORD, code=1)
+    assert {(each["harm"], each["fault"]) for each in report["findings"]} == {
+        ("stuck", "topic orders gets a record that cannot be parsed")}
+
+
 def test_a_login_comes_first_and_its_password_is_in_no_output(project: Project) -> None:
     password = "plum-Tree-4711"
     login = f"""curl localhost:8080/login --json '{{"user": "ann", "password": "{password}"}}'"""

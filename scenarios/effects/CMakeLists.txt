@@ -30,6 +30,7 @@ logquake_library(effects
     workloads/store_commands.cc
     workloads/store_reader.cc
     world/effects_world.cc
+    world/spin_brake.cc
   PUBLIC logquake::engine
   PRIVATE logquake::kafka_scenarios logquake::program_traffic logquake::user_programs)
 

@@ -205,6 +205,24 @@ RaceOutcome race_outcome_of(const EffectsPlan& plan, const Observation& observat
   return outcome;
 }
 
+bool has_late_counter(const EffectsPlan& plan, const Observation& observation) {
+  const auto is_late_for = [&](const SentInput& sent) {
+    const auto is_prompt = [&sent](const Item::Version& each) {
+      return each.at >= sent.at && each.at < sent.at + 1s;
+    };
+    const auto is_late = [&](const Effect& effect) {
+      return effect.is_counter() && effect.check == Effect::Check::once &&
+             std::ranges::none_of(observation.items, [&](const Item& item) {
+               return item.place == effect.place && std::ranges::any_of(item.versions, is_prompt);
+             });
+    };
+    return sent.is_acknowledged && sent.input + 1 == std::ssize(plan.inputs) &&
+           &sent != &observation.sent.back() &&
+           std::ranges::any_of(plan.inputs.back().effects, is_late);
+  };
+  return std::ranges::any_of(observation.sent, is_late_for);
+}
+
 std::optional<report::Deviation> race_deviation(const EffectsPlan& plan, const RaceOutcome& found) {
   using Kind = report::Deviation::Kind;
   report::Deviation deviation{.kind = Kind::race,

@@ -11,6 +11,9 @@ namespace logquake::scenario::effects {
 /// two runs of one serial order have the same outcome.
 RaceOutcome race_outcome_of(const EffectsPlan& plan, const Observation& observation);
 
+/// Whether a counter did not follow an input at once, as with a sum that a timer stores. The last input may be a repeat, so it does not count.
+bool has_late_counter(const EffectsPlan& plan, const Observation& observation);
+
 /// The differences from the closest serial outcome. Nothing if one is equal, and has acknowledged
 /// each input that `found` has. So a race may refuse an input, as optimistic locking does, if that
 /// leaves nothing.

@@ -11,10 +11,12 @@
 #include "scenarios/common/outcome.h"
 #include "scenarios/effects/ledger/deviations.h"
 #include "scenarios/effects/ledger/item_log.h"
+#include "scenarios/effects/ledger/race_outcome.h"
 #include "scenarios/effects/plan/effect_text.h"
 #include "scenarios/effects/views/program_log.h"
 #include "scenarios/effects/workloads/input_client.h"
 #include "scenarios/effects/workloads/mongodb_setup.h"
+#include "scenarios/effects/world/spin_brake.h"
 #include "scenarios/program_traffic/facts.h"
 #include "scenarios/user_programs/facts.h"
 #include "scenarios/user_programs/workloads/start_up_facts.h"
@@ -137,7 +139,9 @@ class EffectsWorld : public World {
           if (alive) items_.note_topic(event);
           if (!alive || !*alive) return;
           log_.on_fact(event, items_.now());
-          items_.on_fact(event, log_.is_tested(event.node_name));
+          const bool is_tested = log_.is_tested(event.node_name);
+          items_.on_fact(event, is_tested);
+          if (is_tested && has_sent_malformed_) brake_.count_event(event.node);
         });
   }
 
@@ -147,6 +151,7 @@ class EffectsWorld : public World {
     simulation_.add_node(test_client_node, [this](sim::Node& node) {
       set_up_stores(node);
       node.spawn("stores", [this, &node] { watch_stores(node); });
+      if (!plan_.malformed_topic.empty()) node.spawn("brake", [this, &node] { brake(node); });
       InputClient client(node,
                          {plan_, programs_, bootstrap_servers_, variables_, result_->observation},
                          progress_, [this] { return items_.has_lag(); });
@@ -171,7 +176,10 @@ class EffectsWorld : public World {
         std::exchange(compared_, items_.revision()) != items_.revision()) {
       next_comparison_ = now + (now < changed_ + 30s ? 1s : 10s);
       refresh();
-      const auto missing = std::ranges::count_if(result_->deviations, may_heal);
+      // A serial order has nothing to be compared with, so only time shows that it is complete.
+      const bool awaits_timer =
+          plan_.race && plan_.race->serial.empty() && has_late_counter(plan_, result_->observation);
+      const auto missing = std::ranges::count_if(result_->deviations, may_heal) + awaits_timer;
       if (std::exchange(missing_, missing) > missing) changed_ = now;
     }
     return (missing_ == 0 && now > changed_ + 2s) || now > changed_ + patience;
@@ -284,6 +292,14 @@ class EffectsWorld : public World {
     }
   }
 
+  // The malformed record belongs to no input.
+  [[noreturn]] void brake(sim::Node& node) {
+    while (std::ranges::count(result_->observation.sent, -1, &SentInput::input) == 0)
+      node.sleep_for(1s);
+    has_sent_malformed_ = true;
+    for (;; node.sleep_for(1s)) brake_.apply(simulation_);
+  }
+
   sim::Simulation& simulation_;
   const EffectsPlan& plan_;
   const std::vector<ProgramPlan>& programs_;
@@ -294,6 +310,8 @@ class EffectsWorld : public World {
   ProgramLog log_;
   ItemLog items_;
   Progress progress_;
+  SpinBrake brake_;
+  bool has_sent_malformed_ = false;
   std::map<std::string, std::string> read_errors_;
   // The runner polls is_settled().
   mutable Instant changed_{};
