@@ -9,6 +9,7 @@ if(LOGQUAKE_BUILD_TESTS)
     plan.cc
     recording.cc
     session.cc
+    share_steps.cc
     simulated_platform.cc
     suites.cc
     transaction_steps.cc

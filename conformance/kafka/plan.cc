@@ -25,6 +25,12 @@ transaction.state.log.num.partitions=3
   return common + R"(controller.quorum.fetch.timeout.ms=4000
 group.consumer.max.session.timeout.ms=1800000
 group.consumer.session.timeout.ms=1800000
+group.share.assignment.interval.ms=0
+group.share.max.record.lock.duration.ms=3600000
+group.share.max.session.timeout.ms=1800000
+group.share.record.lock.duration.ms=3600000
+group.share.session.timeout.ms=1800000
+share.coordinator.state.topic.num.partitions=3
 log.message.timestamp.after.max.ms=9223372036854775807
 )";
 }

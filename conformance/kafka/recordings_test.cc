@@ -26,7 +26,7 @@ INSTANTIATE_TEST_SUITE_P(Files, KafkaRecording,
                          testing::Values("3.7.0-mixed-1", "3.7.0-mixed-8", "4.3.1-logs-1",
                                          "4.3.1-transactions-1", "4.3.1-transactions-77",
                                          "3.7.0-transactions-2", "4.3.1-classic-groups-1",
-                                         "4.3.1-consumer-groups-1"));
+                                         "4.3.1-consumer-groups-1", "4.3.1-share-groups-1"));
 
 TEST(KafkaRecordings, DoNotPassWithOneAnswerChanged) {
   auto real = recorded("3.7.0-mixed-1");

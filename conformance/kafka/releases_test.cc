@@ -47,6 +47,7 @@ TEST_P(RealRelease, HasTheseFeatureLevels) {
   EXPECT_EQ(release_.metadata_version, level("metadata.version"));
   EXPECT_EQ(release_.features.transaction_version, level("transaction.version"));
   EXPECT_EQ(release_.features.consumer_groups, level("group.version") > 0);
+  EXPECT_EQ(release_.features.share_groups, level("share.version") > 0);
   EXPECT_EQ(release_.features.eligible_leader_replicas,
             level("eligible.leader.replicas.version") > 0);
 }

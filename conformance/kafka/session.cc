@@ -158,7 +158,7 @@ void Session::await_group_writes() {
 
 bool Session::are_coordinators_loaded() {
   for (const auto& [id, state] : partitions_) {
-    if (!is_internal(id.topic)) continue;
+    if (id.topic != offsets_topic && id.topic != transactions_topic) continue;
     const std::string key = probe_keys.at(static_cast<std::size_t>(id.partition));
     for (const BrokerId broker : live_) {
       const auto error = id.topic == offsets_topic

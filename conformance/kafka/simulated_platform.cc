@@ -28,7 +28,9 @@ class SimulatedLink : public Link {
   void send(const Bytes& frame) override {
     auto request = wire::decode_request(frame).value();
     // The real brokers run without the assignment interval of K-GRP-45.
-    if (request.api_key == ApiKey::consumer_group_heartbeat) node_.sleep_for(1s);
+    if (request.api_key == ApiKey::consumer_group_heartbeat ||
+        request.api_key == ApiKey::share_group_heartbeat)
+      node_.sleep_for(1s);
     asked_.emplace_back(request.api_key, version_of(request));
     (void)connection_.send(std::move(request));
   }

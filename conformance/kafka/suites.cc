@@ -8,6 +8,7 @@
 #include "conformance/kafka/consumer_group_steps.h"
 #include "conformance/kafka/group_steps.h"
 #include "conformance/kafka/log_steps.h"
+#include "conformance/kafka/share_steps.h"
 #include "conformance/kafka/transaction_steps.h"
 #include "models/protocol/internal_topics.h"
 
@@ -32,6 +33,7 @@ class Suite {
           admin_.fail_in_turn(turn++);
           logs_.forget_old_batches();
           logs_.await_commits();
+          if (plan.suite == "share-groups") shares_.await_leaders();
         }
       }
       steps_.upper_bound(session_.random().between(0, total_ - 1))->second();
@@ -63,6 +65,7 @@ class Suite {
     admin_.create_replicated("b", 2);
     if (name == "classic-groups") return add_classic_groups();
     if (name == "consumer-groups") return add_consumer_groups();
+    if (name == "share-groups") return add_share_groups();
     if (name != "transactions") throw std::runtime_error("there is no suite " + name);
     admin_.create_replicated(transactions_topic, 3);
     add_transactions();
@@ -100,6 +103,16 @@ class Suite {
     add(2, [this] { consumers_.describe(); });
   }
 
+  void add_share_groups() {
+    admin_.create_replicated(share_state_topic, 3);
+    shares_.begin();
+    add(3, [this] { shares_.produce(); });
+    add(10, [this] { shares_.fetch(); });
+    add(8, [this] { shares_.acknowledge(); });
+    add(2, [this] { shares_.heartbeat(); });
+    add(1, [this] { shares_.describe(); });
+  }
+
   void add_transactions() {
     add(600, [this] { transactions_.act(); });
     add(3, [this] { transactions_.time_out(); });
@@ -115,6 +128,7 @@ class Suite {
   LogSteps logs_{session_};
   GroupSteps groups_{session_};
   ConsumerGroupSteps consumers_{session_};
+  ShareSteps shares_{session_};
   TransactionSteps transactions_{session_};
   std::map<std::int64_t, std::function<void()>> steps_;  // by the running sum of their weights
   std::int64_t total_ = 0;

@@ -94,6 +94,13 @@ add_library(logquake_broker
   server/produce_handler.cc
   server/records_handler.cc
   server/request_dispatcher.cc
+  server/share_requests.cc
+  share/led_shares.cc
+  share/share_coordinator.cc
+  share/share_fetch_handler.cc
+  share/share_groups.cc
+  share/share_offsets.cc
+  share_config.cc
   zookeeper/settings_listener.cc
   cluster_facts.cc
   config.cc

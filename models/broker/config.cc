@@ -84,7 +84,8 @@ void check_kraft(SettingsReport& report, const PropertiesText& text) {
 /// Kafka sets no limit, and dies of a topic with millions of partitions.
 void check_partition_counts(SettingsReport& report, const PropertiesText& text) {
   for (const auto* key :
-       {"num.partitions", "offsets.topic.num.partitions", "transaction.state.log.num.partitions"}) {
+       {"num.partitions", "offsets.topic.num.partitions", "transaction.state.log.num.partitions",
+        "share.coordinator.state.topic.num.partitions"}) {
     const auto* entry = text.find(key);
     if (entry == nullptr || !whole_number_value(entry->value, partition_limit + 1, 2'147'483'647))
       continue;
@@ -215,6 +216,16 @@ void BrokerConfig::settings(Io& io) {
   io("group.consumer.session.timeout.ms", consumer_groups.session_timeout);
   io("group.consumer.heartbeat.interval.ms", consumer_groups.heartbeat_interval);
   io("group.consumer.max.size", consumer_groups.max_size);
+  io("group.share.session.timeout.ms", shares.usual.session_timeout);
+  io("group.share.heartbeat.interval.ms", shares.usual.heartbeat_interval);
+  io("group.share.record.lock.duration.ms", shares.usual.lock_duration);
+  io("group.share.min.record.lock.duration.ms", shares.shortest_lock);
+  io("group.share.max.record.lock.duration.ms", shares.longest_lock);
+  io("group.share.delivery.count.limit", shares.usual.delivery_limit);
+  io("group.share.partition.max.record.locks", shares.usual.max_locks);
+  io("share.coordinator.state.topic.num.partitions", shares.state_partitions);
+  io("share.coordinator.state.topic.replication.factor", shares.state_replication_factor);
+  io("share.coordinator.state.topic.min.isr", shares.state_min_isr);
   io("broker.heartbeat.interval.ms", kraft.heartbeat_interval);
   io("broker.session.timeout.ms", kraft.session_timeout);
   io("initial.broker.registration.timeout.ms", kraft.registration_timeout);

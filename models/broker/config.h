@@ -13,6 +13,7 @@
 
 #include "models/broker/protocol_level.h"
 #include "models/broker/release.h"
+#include "models/broker/share_config.h"
 #include "models/protocol/ids.h"
 #include "models/protocol/wire/compression.h"
 #include "sim/base/result.h"
@@ -213,6 +214,7 @@ struct BrokerConfig {
   Release release = kafka_3_7();
   ConsumerGroupConfig consumer_groups{};
   KraftConfig kraft{};
+  ShareConfig shares{};
   TransactionConfig transactions{};
 
   /// The defaults with `properties` on top. Errors: invalid_argument, naming setting, expectation

@@ -39,7 +39,7 @@ constexpr std::string_view security =
     "key stores, Kerberos, tokens, SASL timers and security between brokers are not modelled";
 constexpr std::string_view served =
     "only real clients of `logquake serve` are authenticated and authorized";
-constexpr std::string_view share_groups = "share groups are not modelled";
+constexpr std::string_view share_release = "share groups are on from cluster.version 4.2";
 constexpr std::string_view the_scenario = "the scenario assigns ids, hosts and ports";
 constexpr std::string_view threads = "thread pools are not modelled";
 constexpr std::string_view tiers = "only tiered storage reads it";
@@ -383,15 +383,12 @@ constexpr SettingRow other_rows[] = {
     {"controller.quorum.auto.join.enable", boolean, "false", ""},
     {"controller.quorum.bootstrap.servers", list, "", ""},
     {"cruise.control.*", text, "", "", without_effect, plug_ins},
-    {"group.share.enable", boolean, "false", "", refused, share_groups},
-    {"group.share.*", text, "", "", without_effect, share_groups},
     {"group.streams.*", text, "", "", without_effect, newer_kafka},
     {"host.name", text, "null", "", without_effect, older_kafka},
     {"listener.name.*", text, "", "", without_effect, served},
     {"port", int32, "9092", "[1,...,65535]", without_effect, the_scenario},
     {"rlmm.config.*", text, "", "", without_effect, tiers},
     {"rsm.config.*", text, "", "", without_effect, tiers},
-    {"share.*", text, "", "", without_effect, share_groups},
     {"super.users", text, "", "", without_effect, served},
     {"zookeeper.sync.time.ms", int32, "2000", "", without_effect, older_kafka},
 };
@@ -415,12 +412,25 @@ constexpr SettingRow kafka_4_rows[] = {
     {"group.coordinator.append.linger.ms", int32, "-1", "", without_effect, threads},
     {"group.coordinator.background.threads", int32, "2", "", without_effect, threads},
     {"group.coordinator.cached.buffer.max.bytes", int32, "1048588", "", without_effect, buffers},
+    {"group.share.delivery.count.limit", int32, "5", "[2,...,10]"},
+    {"group.share.enable", boolean, "false", "", without_effect, share_release},
+    {"group.share.heartbeat.interval.ms", int32, "5000", "[1,...]"},
+    {"group.share.max.record.lock.duration.ms", int32, "60000", "[30000,...,3600000]"},
+    {"group.share.min.record.lock.duration.ms", int32, "15000", "[1000,...,30000]"},
+    {"group.share.partition.max.record.locks", int32, "2000", "[100,...,10000]"},
+    {"group.share.record.lock.duration.ms", int32, "30000", "[1000,...,3600000]"},
+    {"group.share.session.timeout.ms", int32, "45000", "[1,...]"},
+    {"group.share.*", text, "", "", without_effect, default_only},
     {"log.dir.failure.timeout.ms", int64, "30000", "", without_effect, no_request},
     {"max.request.partition.size.limit", int32, "2000", "", without_effect, default_only},
     {"remote.fetch.max.wait.ms", int32, "500", "", without_effect, tiers},
     {"remote.list.offsets.request.timeout.ms", int64, "30000", "", without_effect, tiers},
     {"remote.log.manager.*", text, "", "", without_effect, tiers},
     {"sasl.oauthbearer.*", text, "", "", without_effect, security},
+    {"share.coordinator.state.topic.min.isr", int16, "2", "[1,...]"},
+    {"share.coordinator.state.topic.num.partitions", int32, "50", "[1,...]"},
+    {"share.coordinator.state.topic.replication.factor", int16, "3", "[1,...]"},
+    {"share.*", text, "", "", without_effect, default_only},
     {"transaction.two.phase.commit.enable", boolean, "false", "", without_effect, default_only},
 };
 

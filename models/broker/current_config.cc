@@ -30,6 +30,21 @@ void CurrentConfig::set_topic(const std::string& name, Properties own) {
   renew(topic);
 }
 
+void CurrentConfig::set_group(const std::string& name, Properties own) {
+  const auto config = now_.shares.of_group(own);
+  groups_[name] = {std::move(own), config ? *config : now_.shares.usual};
+}
+
+const ShareGroupConfig& CurrentConfig::group(const std::string& name) const {
+  const auto found = groups_.find(name);
+  return found == groups_.end() ? now_.shares.usual : found->second.second;
+}
+
+Properties CurrentConfig::of_group(const std::string& name) const {
+  const auto found = groups_.find(name);
+  return found == groups_.end() ? Properties() : found->second.first;
+}
+
 void CurrentConfig::set_brokers(Properties of_all, Properties own) {
   of_all_ = std::move(of_all);
   own_ = std::move(own);

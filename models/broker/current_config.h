@@ -49,6 +49,11 @@ class CurrentConfig {
   /// What was set for all brokers, and for this one. What is in neither is as the file says.
   void set_brokers(Properties of_all, Properties own);
 
+  /// A group keeps the broker's defaults if its own settings cannot be obeyed.
+  void set_group(const std::string& name, Properties own);
+  const ShareGroupConfig& group(const std::string& name) const;
+  Properties of_group(const std::string& name) const;
+
   const Properties& of_all() const { return of_all_; }
   const Properties& own() const { return own_; }
   Properties of_topic(const std::string& name) const;
@@ -66,6 +71,7 @@ class CurrentConfig {
   BrokerConfig now_;
   Mistakes mistakes_;
   std::map<std::string, Topic> topics_;
+  std::map<std::string, std::pair<Properties, ShareGroupConfig>> groups_;
 };
 
 }  // namespace logquake::kafka

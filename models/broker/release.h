@@ -33,6 +33,7 @@ struct Release {
     bool pre_vote = false;                  // KIP-996
     bool eligible_leader_replicas = false;  // KIP-966
     bool consumer_groups = false;           // KIP-848
+    bool share_groups = false;              // KIP-932
     int transaction_version = 0;            // 2: KIP-890
 
     bool operator==(const Features&) const = default;
@@ -50,6 +51,9 @@ struct Release {
   std::vector<std::string> removed_settings{};
 
   int metadata_version = 19;  // of a new cluster
+
+  /// Real brokers run this release, so they also have the requests that `apis` lacks.
+  bool has_further_apis = false;
 
   bool has_removed(std::string_view setting) const;
   bool is_at_least(std::string_view release) const { return name >= release; }

@@ -39,6 +39,8 @@ void change_to_4_0(Release& release) {
 
 void change_to_4_1(Release& release) { release.features.eligible_leader_replicas = true; }
 
+void change_to_4_2(Release& release) { release.features.share_groups = true; }
+
 std::vector<ReleaseRow> release_rows() {
   return {
       {"3.7",
@@ -142,7 +144,20 @@ std::vector<ReleaseRow> release_rows() {
         {ApiKey::offset_commit, 2, 10},
         {ApiKey::offset_fetch, 1, 10},
         {ApiKey::write_txn_markers, 1, 2},
-        {ApiKey::add_raft_voter, 0, 1}}},
+        {ApiKey::add_raft_voter, 0, 1},
+        {ApiKey::share_group_heartbeat, 1, 1},
+        {ApiKey::share_group_describe, 1, 1},
+        {ApiKey::share_fetch, 1, 2},
+        {ApiKey::share_acknowledge, 1, 2},
+        {ApiKey::initialize_share_group_state, 0, 0},
+        {ApiKey::read_share_group_state, 0, 0},
+        {ApiKey::write_share_group_state, 0, 1},
+        {ApiKey::delete_share_group_state, 0, 0},
+        {ApiKey::read_share_group_state_summary, 0, 1},
+        {ApiKey::describe_share_group_offsets, 0, 1},
+        {ApiKey::alter_share_group_offsets, 0, 0},
+        {ApiKey::delete_share_group_offsets, 0, 0}},
+       change_to_4_2},
       {"4.3", 30, {{ApiKey::describe_log_dirs, 1, 5}}},
       // ApiVersions 5, TxnOffsetCommit 6 and DeleteGroups 3 have no codecs, so they are not offered.
       {"4.4", 33}};

@@ -26,8 +26,21 @@ constexpr std::array apis_without_topics{ApiKey::find_coordinator,  ApiKey::join
                                          ApiKey::list_transactions, ApiKey::consumer_group_describe,
                                          ApiKey::add_raft_voter,    ApiKey::remove_raft_voter};
 // These name topics, but fail as a whole.
-constexpr std::array apis_without_topic_filter{ApiKey::write_txn_markers, ApiKey::describe_quorum,
-                                               ApiKey::consumer_group_heartbeat};
+constexpr std::array apis_without_topic_filter{ApiKey::write_txn_markers,
+                                               ApiKey::describe_quorum,
+                                               ApiKey::consumer_group_heartbeat,
+                                               ApiKey::share_group_heartbeat,
+                                               ApiKey::share_group_describe,
+                                               ApiKey::share_fetch,
+                                               ApiKey::share_acknowledge,
+                                               ApiKey::initialize_share_group_state,
+                                               ApiKey::read_share_group_state,
+                                               ApiKey::write_share_group_state,
+                                               ApiKey::delete_share_group_state,
+                                               ApiKey::read_share_group_state_summary,
+                                               ApiKey::describe_share_group_offsets,
+                                               ApiKey::alter_share_group_offsets,
+                                               ApiKey::delete_share_group_offsets};
 
 logquake::Error invalid(std::string message) {
   return {logquake::ErrorCode::invalid_argument, std::move(message)};

@@ -27,6 +27,9 @@ add_library(logquake_client
   producer_transactions.cc
   transaction_manager.cc
   sequences.cc
+  share_consumer.cc
+  share_consumer_config.cc
+  share_membership.cc
   ../tools/complaints.cc
   ../tools/configs_tool.cc
   ../tools/console_consumer_tool.cc

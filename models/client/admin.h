@@ -90,6 +90,8 @@ class Admin {
   /// Of one broker, or of all. Errors: INVALID_REQUEST (among others what cannot be changed while a
   /// broker runs).
   Outcome<> alter_broker_configs(std::optional<BrokerId> broker, const ConfigChanges& changes);
+  /// Only share groups have settings here. Errors: INVALID_CONFIG.
+  Outcome<> alter_group_configs(const std::string& group, const ConfigChanges& changes);
   /// `count` is the new total; the controller places the replicas unless `placed` has a list for
   /// each new partition. Errors: INVALID_PARTITIONS, INVALID_REPLICA_ASSIGNMENT, ... (K-API-37).
   Outcome<> create_partitions(const std::string& topic, std::int32_t count,

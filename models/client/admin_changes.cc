@@ -36,18 +36,27 @@ Outcome<> outcome_of(const IncrementalAlterConfigsResponse& answer, const std::s
   return outcome_of(result.error_code, result.error_message, deed);
 }
 
+Outcome<> alter_at_any_broker(AdminCore& core, const IncrementalAlterConfigsRequest& request,
+                              const std::string& deed) {
+  return core.persist(deed, [&]() -> Outcome<> {
+    const auto answer = core.cluster().call_any(request);
+    if (!answer) return answer.error();
+    return outcome_of(*answer, deed);
+  });
+}
+
 }  // namespace
 
 // ---- settings ----
 
 Outcome<> Admin::alter_topic_configs(const std::string& name, const ConfigChanges& changes) {
-  const auto request = altering(ConfigResourceType::topic, name, changes);
-  const auto deed = "alter the settings of topic " + name;
-  return core_->persist(deed, [&]() -> Outcome<> {
-    const auto answer = core_->cluster().call_any(request);
-    if (!answer) return answer.error();
-    return outcome_of(*answer, deed);
-  });
+  return alter_at_any_broker(*core_, altering(ConfigResourceType::topic, name, changes),
+                             "alter the settings of topic " + name);
+}
+
+Outcome<> Admin::alter_group_configs(const std::string& group, const ConfigChanges& changes) {
+  return alter_at_any_broker(*core_, altering(ConfigResourceType::group, group, changes),
+                             "alter the settings of group " + group);
 }
 
 Outcome<> Admin::alter_broker_configs(std::optional<BrokerId> broker,

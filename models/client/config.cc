@@ -8,6 +8,7 @@
 #include "models/client/config_table.h"
 #include "models/client/library_behaviour.h"
 #include "models/groups/assignors.h"
+#include "models/protocol/iso_duration.h"
 #include "sim/base/ascii.h"
 #include "sim/base/format.h"
 #include "sim/base/setting_binder.h"
@@ -256,36 +257,11 @@ void read_group_protocol(Settings& settings, ConsumerConfig& config) {
   }
 }
 
-/// Reads days, hours, minutes and whole seconds, as in "P1DT12H".
-std::optional<Duration> iso_duration(std::string_view written) {
-  const auto lower = lower_case(written);
-  std::string_view text = lower;
-  Duration total{};
-  const auto skip = [&text](char mark) {
-    return text.starts_with(mark) && (text.remove_prefix(1), true);
-  };
-  const auto add = [&](char unit, Duration length) {
-    const auto end = text.find(unit);
-    const auto count = parse_number<std::uint32_t>(text.substr(0, end));
-    if (end == std::string_view::npos || !count) return;
-    total = std::min(total + std::min<std::int64_t>(*count, for_ever / length) * length, for_ever);
-    text.remove_prefix(end + 1);
-  };
-  if (!skip('p') || text.empty() || text.ends_with('t')) return std::nullopt;
-  add('d', 24h);
-  if (skip('t')) {
-    add('h', 1h);
-    add('m', 1min);
-    add('s', 1s);
-  }
-  return text.empty() ? std::optional(total) : std::nullopt;
-}
-
 // Source: K-CON-14.
 void read_reset_duration(Settings& settings, const std::string& reset, ConsumerConfig& config) {
   if (!reset.starts_with("by_duration") || !config.client.library->resets_by_duration) return;
   settings.accept("auto.offset.reset");
-  const auto duration = iso_duration(reset.substr(reset.find(':') + 1));
+  const auto duration = duration_of_reset(reset);
   if (!duration) {
     return settings.fail("auto.offset.reset",
                          format("auto.offset.reset: expected an ISO 8601 duration, as in "

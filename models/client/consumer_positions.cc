@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "models/client/aborted_filter.h"
+#include "models/protocol/aborted_filter.h"
 #include "models/protocol/wire/record_batch.h"
 #include "sim/base/format.h"
 #include "sim/base/hot.h"

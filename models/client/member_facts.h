@@ -51,6 +51,23 @@ struct PollIntervalExceeded {
   }
 };
 
-using MemberFacts = sim::FactList<HeartbeatFailed, LeavingGroup, PollIntervalExceeded>;
+/// A share consumer never sends it again. After a lost connection the broker may have stored it.
+struct AcknowledgementFailed {
+  static constexpr std::string_view kind = "client.acknowledgement-failed";
+  static constexpr sim::Level level = sim::Level::info;
+  std::string group{};
+  TopicPartition partition{};
+  std::int64_t offset = 0;
+  std::int64_t last_offset = 0;
+  ErrorCode error{};
+  LOGQUAKE_FIELDS(group, partition, offset, last_offset, error);
+  std::string sentence() const {
+    return format("cannot acknowledge offsets {} to {} of {} for share group {}: {}", offset,
+                  last_offset, partition, group, name_of(error));
+  }
+};
+
+using MemberFacts =
+    sim::FactList<AcknowledgementFailed, HeartbeatFailed, LeavingGroup, PollIntervalExceeded>;
 
 }  // namespace logquake::kafka::client

@@ -8,6 +8,11 @@ add_library(logquake_groups
   member_memory.cc
   rebalance.cc
   server_assignors.cc
+  share_acquisition.cc
+  share_group.cc
+  share_partition.cc
+  share_sessions.cc
+  share_state.cc
   static_members.cc
   sticky_assignor.cc)
 add_library(logquake::groups ALIAS logquake_groups)
@@ -24,6 +29,7 @@ logquake_test(client
     member_memory_test.cc
     rebalance_test.cc
     recorded_assignments_test.cc
+    share_partition_test.cc
     static_members_test.cc
     sticky_assignor_test.cc
   LIBRARIES logquake::groups)

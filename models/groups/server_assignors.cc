@@ -118,6 +118,16 @@ void assign_unequal_subscriptions(AssignorMembers& members) {
 
 }  // namespace
 
+DescribedAssignment described_assignment(const TopicIdPartitions& partitions,
+                                         const GroupTopics& topics) {
+  DescribedAssignment described;
+  for (const auto& topic : to_heartbeat_topics(partitions)) {
+    if (const auto name = topic_name_in(topics, topic.topic_id))
+      described.topic_partitions.push_back({topic.topic_id, *name, topic.partitions});
+  }
+  return described;
+}
+
 std::vector<HeartbeatTopic> to_heartbeat_topics(const TopicIdPartitions& partitions) {
   std::vector<HeartbeatTopic> topics;
   for (const auto& [topic, partition] : partitions) {

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "models/groups/group_topics.h"
 #include "models/protocol/consumer_group_messages.h"
 #include "models/protocol/ids.h"
 
@@ -23,6 +24,9 @@ using TopicIdPartitions = std::set<TopicIdPartition>;
 
 std::vector<HeartbeatTopic> to_heartbeat_topics(const TopicIdPartitions& partitions);
 TopicIdPartitions from_heartbeat_topics(const std::vector<HeartbeatTopic>& topics);
+/// Leaves out deleted topics.
+DescribedAssignment described_assignment(const TopicIdPartitions& partitions,
+                                         const GroupTopics& topics);
 
 struct AssignorMember {
   std::optional<std::string> instance_id{};

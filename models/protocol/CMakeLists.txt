@@ -6,6 +6,7 @@ add_library(logquake_protocol
   errors.cc
   fetch_session_handler.cc
   ids.cc
+  iso_duration.cc
   message_title.cc
   uuid_text.cc
   wire/api.cc

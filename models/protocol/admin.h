@@ -162,7 +162,8 @@ enum class ConfigResourceType : std::int8_t {
   unknown = 0,
   topic = 2,
   broker = 4,
-  broker_logger = 8
+  broker_logger = 8,
+  group = 32
 };
 
 /// No list of keys, or an empty one, means all.

@@ -108,6 +108,30 @@ std::string_view name_of(ApiKey key) {
       return "ConsumerGroupHeartbeat";
     case ApiKey::consumer_group_describe:
       return "ConsumerGroupDescribe";
+    case ApiKey::share_group_heartbeat:
+      return "ShareGroupHeartbeat";
+    case ApiKey::share_group_describe:
+      return "ShareGroupDescribe";
+    case ApiKey::share_fetch:
+      return "ShareFetch";
+    case ApiKey::share_acknowledge:
+      return "ShareAcknowledge";
+    case ApiKey::initialize_share_group_state:
+      return "InitializeShareGroupState";
+    case ApiKey::read_share_group_state:
+      return "ReadShareGroupState";
+    case ApiKey::write_share_group_state:
+      return "WriteShareGroupState";
+    case ApiKey::delete_share_group_state:
+      return "DeleteShareGroupState";
+    case ApiKey::read_share_group_state_summary:
+      return "ReadShareGroupStateSummary";
+    case ApiKey::describe_share_group_offsets:
+      return "DescribeShareGroupOffsets";
+    case ApiKey::alter_share_group_offsets:
+      return "AlterShareGroupOffsets";
+    case ApiKey::delete_share_group_offsets:
+      return "DeleteShareGroupOffsets";
   }
   const auto* api = adapter_api(key);
   return api != nullptr ? api->name : "unknown";

@@ -57,8 +57,20 @@ enum class ApiKey : std::int16_t {
   consumer_group_heartbeat = 68,
   consumer_group_describe = 69,
   describe_topic_partitions = 75,
+  share_group_heartbeat = 76,
+  share_group_describe = 77,
+  share_fetch = 78,
+  share_acknowledge = 79,
   add_raft_voter = 80,
   remove_raft_voter = 81,
+  initialize_share_group_state = 83,
+  read_share_group_state = 84,
+  write_share_group_state = 85,
+  delete_share_group_state = 86,
+  read_share_group_state_summary = 87,
+  describe_share_group_offsets = 90,
+  alter_share_group_offsets = 91,
+  delete_share_group_offsets = 92,
 };
 
 /// "Produce", as Kafka's documents spell it.
@@ -126,9 +138,20 @@ inline constexpr std::array api_ranges{
     ApiRange{ApiKey::consumer_group_heartbeat, 0, 1, 0},
     ApiRange{ApiKey::consumer_group_describe, 0, 1, 0},
     ApiRange{ApiKey::describe_topic_partitions, 0, 0, 0},
+    ApiRange{ApiKey::share_group_heartbeat, 1, 1, 0},
+    ApiRange{ApiKey::share_group_describe, 1, 1, 0},
+    ApiRange{ApiKey::share_fetch, 1, 2, 0},
+    ApiRange{ApiKey::share_acknowledge, 1, 2, 0},
     ApiRange{ApiKey::add_raft_voter, 0, 1, 0},
     ApiRange{ApiKey::remove_raft_voter, 0, 0, 0},
-
+    ApiRange{ApiKey::initialize_share_group_state, 0, 0, 0},
+    ApiRange{ApiKey::read_share_group_state, 0, 0, 0},
+    ApiRange{ApiKey::write_share_group_state, 0, 1, 0},
+    ApiRange{ApiKey::delete_share_group_state, 0, 0, 0},
+    ApiRange{ApiKey::read_share_group_state_summary, 0, 1, 0},
+    ApiRange{ApiKey::describe_share_group_offsets, 0, 1, 0},
+    ApiRange{ApiKey::alter_share_group_offsets, 0, 0, 0},
+    ApiRange{ApiKey::delete_share_group_offsets, 0, 0, 0},
 };
 
 /// Null for a key that nobody here speaks.

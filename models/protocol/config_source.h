@@ -11,7 +11,8 @@ enum ConfigSource : std::int8_t {
   from_this_broker = 2,
   from_all_brokers = 3,
   from_broker_file = 4,
-  from_default = 5
+  from_default = 5,
+  from_group = 8
 };
 
 }  // namespace logquake::kafka

@@ -7,6 +7,7 @@
 
 #include "models/protocol/api_key.h"
 #include "models/protocol/ids.h"
+#include "sim/base/bytes.h"
 #include "sim/payload.h"
 
 namespace logquake::kafka {
@@ -25,6 +26,13 @@ struct RequestEnvelope {
   bool is_internal = false;
 
   LOGQUAKE_FIELDS(api_key, correlation_id, client_id);
+};
+
+/// The body of a request that the models lack, or of its response: the whole frame, with its
+/// header. Only real brokers get one.
+struct OpaqueFrame {
+  Bytes frame{};
+  LOGQUAKE_FIELDS(frame);
 };
 
 /// The version that a request is made in; -1 where nobody here speaks its key.

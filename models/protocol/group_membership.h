@@ -16,7 +16,7 @@
 namespace logquake::kafka {
 
 /// What is looked for. Source: K-API-10.
-enum class CoordinatorKeyType : std::int8_t { group = 0, transaction = 1 };
+enum class CoordinatorKeyType : std::int8_t { group = 0, transaction = 1, share = 2 };
 
 struct FindCoordinatorResponse;
 

@@ -11,8 +11,9 @@ namespace logquake::kafka {
 
 inline constexpr std::string_view offsets_topic = "__consumer_offsets";
 inline constexpr std::string_view transactions_topic = "__transaction_state";
+inline constexpr std::string_view share_state_topic = "__share_group_state";
 constexpr bool is_internal(std::string_view topic) {
-  return topic == offsets_topic || topic == transactions_topic;
+  return topic == offsets_topic || topic == transactions_topic || topic == share_state_topic;
 }
 
 /// The partition of __consumer_offsets that holds a group: abs(Java's hash of the name) mod

@@ -1,4 +1,4 @@
-// kafka-configs, for topics and brokers. Source: kafka.admin.ConfigCommand of Kafka 3.7.0.
+// kafka-configs, for topics, brokers and groups. Source: kafka.admin.ConfigCommand of Kafka 3.7.0.
 #include <algorithm>
 #include <array>
 #include <utility>
@@ -101,8 +101,8 @@ std::optional<ToolAnswer> configs_refusal(const ToolArguments& arguments) {
                "--zookeeper argument",
                entity.type));
   }
-  constexpr std::array<std::string_view, 7> types{
-      "topics", "clients", "users", "brokers", "ips", "broker-loggers", "client-metrics"};
+  constexpr std::array<std::string_view, 8> types{
+      "groups", "topics", "clients", "users", "brokers", "ips", "broker-loggers", "client-metrics"};
   if (std::find(types.begin(), types.end(), entity.type) == types.end()) {
     return only(
         format("Invalid entity type {}, the entity type must be one of topics, clients, "
@@ -127,12 +127,15 @@ std::optional<ToolAnswer> configs_refusal(const ToolArguments& arguments) {
 }
 
 /// By ConfigSource, in the words of the tool.
-constexpr std::array<std::string_view, 6> sources{"UNKNOWN",
+constexpr std::array<std::string_view, 9> sources{"UNKNOWN",
                                                   "DYNAMIC_TOPIC_CONFIG",
                                                   "DYNAMIC_BROKER_CONFIG",
                                                   "DYNAMIC_DEFAULT_BROKER_CONFIG",
                                                   "STATIC_BROKER_CONFIG",
-                                                  "DEFAULT_CONFIG"};
+                                                  "DEFAULT_CONFIG",
+                                                  "DYNAMIC_BROKER_LOGGER_CONFIG",
+                                                  "DYNAMIC_CLIENT_METRICS_CONFIG",
+                                                  "DYNAMIC_GROUP_CONFIG"};
 
 class ConfigsTool {
  public:
@@ -140,7 +143,8 @@ class ConfigsTool {
       : run_(run), arguments_(run.arguments), admin_(run.admin()), entity_(entity_in(arguments_)) {}
 
   void work() {
-    if (entity_.type != "topics" && entity_.type != "brokers") {
+    const bool is_of_one_group = is_group() && entity_.name;
+    if (!is_topic() && entity_.type != "brokers" && !is_of_one_group) {
       run_.print(format("settings of {} are not modelled", entity_.type));
       run_.answer.exit_code = 1;
     } else if (arguments_.has("alter")) {
@@ -154,6 +158,8 @@ class ConfigsTool {
 
  private:
   bool is_topic() const { return entity_.type == "topics"; }
+  bool is_group() const { return entity_.type == "groups"; }
+  std::string_view noun() const { return is_topic() ? "topic" : is_group() ? "group" : "broker"; }
 
   void fail(const Error& error, std::string_view call) {
     const auto told = as_java_tells(error, call);
@@ -166,12 +172,17 @@ class ConfigsTool {
   }
 
   Outcome<std::vector<DescribedConfig>> configs_of(const std::string& name) {
-    return admin_.describe_configs(
-        is_topic() ? ConfigResourceType::topic : ConfigResourceType::broker, name);
+    return admin_.describe_configs(is_topic()   ? ConfigResourceType::topic
+                                   : is_group() ? ConfigResourceType::group
+                                                : ConfigResourceType::broker,
+                                   name);
   }
   /// Whether the setting was given to the entity itself.
   bool is_own(const DescribedConfig& config, const std::string& name) const {
-    const auto own = is_topic() ? from_topic : name.empty() ? from_all_brokers : from_this_broker;
+    const auto own = is_topic()     ? from_topic
+                     : is_group()   ? from_group
+                     : name.empty() ? from_all_brokers
+                                    : from_this_broker;
     return config.config_source == own;
   }
 
@@ -204,20 +215,19 @@ class ConfigsTool {
     const auto broker = parse_number<std::int32_t>(name);
     const auto altered =
         is_topic() ? admin_.alter_topic_configs(name, changes)
-                   : admin_.alter_broker_configs(
-                         name.empty() ? std::nullopt : std::optional(BrokerId(broker.value_or(-1))),
-                         changes);
+        : is_group()
+            ? admin_.alter_group_configs(name, changes)
+            : admin_.alter_broker_configs(
+                  name.empty() ? std::nullopt : std::optional(BrokerId(broker.value_or(-1))),
+                  changes);
     if (!altered) return fail(altered.error(), "incrementalAlterConfigs");
     run_.print(name.empty() ? "Completed updating default config for brokers in the cluster."
-                            : format("Completed updating config for {} {}.",
-                                     is_topic() ? "topic" : "broker", name));
+                            : format("Completed updating config for {} {}.", noun(), name));
   }
 
   void describe(const std::string& name) {
-    run_.print(
-        name.empty()
-            ? "Default configs for brokers in the cluster are:"
-            : format("Dynamic configs for {} {} are:", is_topic() ? "topic" : "broker", name));
+    run_.print(name.empty() ? "Default configs for brokers in the cluster are:"
+                            : format("Dynamic configs for {} {} are:", noun(), name));
     const auto configs = configs_of(name);
     if (!configs) return fail(configs.error(), "describeConfigs");
     for (const auto& config : *configs) {

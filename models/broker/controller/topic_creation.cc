@@ -34,6 +34,7 @@ std::string collision_key(std::string name) {
 std::string replication_setting_of(const std::string& topic) {
   if (topic == offsets_topic) return "offsets.topic.replication.factor";
   if (topic == transactions_topic) return "transaction.state.log.replication.factor";
+  if (topic == share_state_topic) return "share.coordinator.state.topic.replication.factor";
   return "default.replication.factor";
 }
 
@@ -83,6 +84,13 @@ CreatableTopic TopicCreation::defaults_of(const std::string& topic) const {
                       {"min.insync.replicas", format("{}", config_.transaction_topic_min_isr)},
                       {"segment.bytes", format("{}", config_.transaction_topic_segment_bytes)},
                       {"unclean.leader.election.enable", "false"}};
+  } else if (topic == share_state_topic) {
+    wanted.num_partitions = config_.shares.state_partitions;
+    wanted.replication_factor = config_.shares.state_replication_factor;
+    wanted.configs = {{"cleanup.policy", "delete"},
+                      {"compression.type", "producer"},
+                      {"min.insync.replicas", format("{}", config_.shares.state_min_isr)},
+                      {"retention.ms", "-1"}};
   }
   return wanted;
 }

@@ -145,7 +145,9 @@ void replay_consumer_record(const Record& record,
   if (!record.key) return;
   wire::Reader in(*record.key);
   Key key{static_cast<Key::Type>(in.int16())};
-  if (key.type != Key::regex && (key.type < Key::group_epoch || key.type > Key::assignment)) return;
+  if (key.type != Key::regex && key.type != Key::share_group &&
+      (key.type < Key::group_epoch || key.type > Key::assignment))
+    return;
   const auto group = in.string();
   if (in.left() > 0) key.name = in.string();
   if (!in.ok()) return;

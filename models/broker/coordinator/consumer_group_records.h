@@ -18,6 +18,7 @@ struct ConsumerGroupKey {
     target_epoch = 6,
     target = 7,
     assignment = 8,
+    share_group = 11,  // Unlike in Kafka, this record has the whole group.
     regex = 16
   };
   Type type{};

@@ -1,4 +1,4 @@
-// Writes KIP-848 groups to __consumer_offsets, one batch at a time for each group. Source: K-GRP-42.
+// Writes KIP-848 groups and share groups to __consumer_offsets, one batch at a time for each group. Source: K-GRP-42.
 #include <memory>
 #include <optional>
 #include <string>
@@ -8,6 +8,7 @@
 #include "models/broker/probes.h"
 #include "models/groups/consumer_group_defects.h"
 #include "models/protocol/internal_topics.h"
+#include "models/protocol/wire/stored_value.h"
 
 namespace logquake::kafka {
 
@@ -70,6 +71,8 @@ ErrorCode GroupStore::write_changes(const Place& place, ConsumerGroupLog& log) {
   ConsumerGroupValues wanted;
   if (entry != nullptr && entry->consumers)
     wanted = encode_consumer_group(entry->consumers->data());
+  if (entry != nullptr && entry->shares)
+    wanted[{ConsumerGroupKey::share_group}] = wire::to_stored(entry->shares->data());
   if (auto records = log.begin_write(place.group, wanted, unix_milliseconds(node_.wall_clock()));
       !records.empty()) {
     const auto batch = batch_of(std::move(records));

@@ -30,16 +30,6 @@ std::vector<TopicPartition> traced_partitions(const TopicIdPartitions& partition
   return names;
 }
 
-DescribedAssignment described_assignment(const TopicIdPartitions& partitions,
-                                         const GroupTopics& topics) {
-  DescribedAssignment described;
-  for (const auto& topic : to_heartbeat_topics(partitions)) {
-    if (const auto name = topic_name_in(topics, topic.topic_id))
-      described.topic_partitions.push_back({topic.topic_id, *name, topic.partitions});
-  }
-  return described;
-}
-
 DescribedConsumerGroup described_consumer_group(const ConsumerGroup& group,
                                                 const GroupTopics& topics) {
   DescribedConsumerGroup described{.group_state = std::string(group.state()),
@@ -83,7 +73,7 @@ ConsumerGroupHeartbeatResponse GroupCoordinator::consumer_heartbeat(
   GroupEntry* entry =
       joins ? &groups_.find_or_create(request.group_id) : groups_.find(request.group_id);
   if (entry == nullptr || !entry->consumers) {
-    if (!joins)
+    if (!joins || entry->shares)
       return refuse({ErrorCode::group_id_not_found, no_consumer_group(request.group_id, entry)});
     if (const auto converted = convert_to_consumer(*entry, request); !converted)
       return refuse(converted.error());

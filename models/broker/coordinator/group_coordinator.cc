@@ -117,6 +117,7 @@ JoinGroupResponse GroupCoordinator::join(const JoinGroupRequest& request,
   if (complete.rebalance_timeout_ms < 0)
     complete.rebalance_timeout_ms = complete.session_timeout_ms;
   GroupEntry& entry = groups_.find_or_create(request.group_id);
+  if (entry.shares) return refused(ErrorCode::inconsistent_group_protocol, request);
   JoinContext context{
       .tag = {},
       .client_id = client.client_id,
@@ -307,6 +308,7 @@ void GroupCoordinator::run_timers() {
       const auto deadline = entry.next_deadline();
       if (!deadline || *deadline > now) return;
       if (entry.consumers) return apply(entry, {}, &ConsumerGroup::on_time);
+      if (entry.shares) return groups_.share_services.on_time(groups_.place_of(entry.group.id()));
       perform(entry, entry.group.on_time(now));
     });
   }
@@ -320,7 +322,8 @@ DescribeGroupsResponse GroupCoordinator::describe(const DescribeGroupsRequest& r
   for (const auto& id : request.groups) {
     DescribedGroup described{.error_code = groups_.check(id, true), .group_id = id};
     const GroupEntry* entry = groups_.find(id);
-    if (described.error_code == ErrorCode::none && (entry == nullptr || entry->consumers)) {
+    if (described.error_code == ErrorCode::none &&
+        (entry == nullptr || entry->consumers || entry->shares)) {
       described.group_state = "Dead";
       if (refuses_unknown) {
         described.error_code = ErrorCode::group_id_not_found;
@@ -361,12 +364,15 @@ ListGroupsResponse GroupCoordinator::list(const ListGroupsRequest& request) cons
   if (groups_.is_loading()) response.error_code = ErrorCode::coordinator_load_in_progress;
   groups_.for_each([&](const GroupEntry& entry) {
     const Group& group = entry.group;
-    const std::string type = entry.consumers ? "consumer" : has_types ? "classic" : "";
+    const std::string type = entry.shares      ? "share"
+                             : entry.consumers ? "consumer"
+                             : has_types       ? "classic"
+                                               : "";
     if (!passes(request.states_filter, entry.state()) || !passes(request.types_filter, type))
       return;
     response.groups.push_back(
         {.group_id = group.id(),
-         .protocol_type = entry.consumers ? consumer_protocol_type : group.protocol_type(),
+         .protocol_type = entry.consumers || entry.shares ? type : group.protocol_type(),
          .group_state = entry.state(),
          .group_type = type});
   });

@@ -99,6 +99,7 @@ class GroupCoordinator {
   }
   GroupOffsets& offsets() { return offsets_; }
   const GroupStore& groups() const { return groups_; }
+  GroupStore& groups() { return groups_; }
   /// From version 6 on, what is no classic group is an error instead of "Dead" (K-GRP-56).
   DescribeGroupsResponse describe(const DescribeGroupsRequest& request,
                                   bool refuses_unknown = false) const;

@@ -41,10 +41,19 @@ ErrorCode GroupOffsets::delete_group(const std::string& group) {
   GroupEntry* entry = groups_.find(group);
   if (entry == nullptr) return ErrorCode::group_id_not_found;
   if (!entry->is_empty()) return ErrorCode::non_empty_group;
+  const Place place = groups_.place_of(group);
+  if (entry->shares) {
+    const auto error = groups_.share_services.delete_state(place);
+    if (error != ErrorCode::none) return error;
+    entry = groups_.find(place);
+    if (entry == nullptr) return ErrorCode::not_coordinator;
+    if (!entry->is_empty()) return ErrorCode::non_empty_group;
+    groups_.remove(place);
+    return groups_.await_saved(place);
+  }
   std::vector<TopicPartition> all;
   for (const auto& [partition, stored] : entry->offsets) all.push_back(partition);
   entry->pending.clear();
-  const Place place = groups_.place_of(group);
   delete_now(place, *entry, all);
   return groups_.await_saved(place);
 }
@@ -61,7 +70,7 @@ OffsetDeleteResponse GroupOffsets::remove(const OffsetDeleteRequest& request) {
   response.error_code = groups_.check(request.group_id, true);
   if (response.error_code != ErrorCode::none) return response;
   GroupEntry* entry = groups_.find(request.group_id);
-  if (entry == nullptr) {
+  if (entry == nullptr || entry->shares) {
     response.error_code = ErrorCode::group_id_not_found;
     return response;
   }

@@ -160,7 +160,9 @@ OffsetCommitResponse GroupOffsets::commit(const OffsetCommitRequest& request,
       entry = &groups_.find_or_create(request.group_id);
     }
   }
-  if (entry != nullptr && entry->consumers) {
+  if (entry != nullptr && entry->shares) {
+    error = ErrorCode::group_id_not_found;
+  } else if (entry != nullptr && entry->consumers) {
     error = check_consumer(*entry->consumers, request, has_member_epoch);
   } else if (entry != nullptr) {
     error = entry->group.check_commit(request.member_id, request.generation_id, node_.now(),
@@ -259,6 +261,7 @@ namespace {
 
 // K-GRP-52. `groups` has an entry only if the request names a member.
 ErrorCode check_fetching_member(const GroupEntry* entry, const OffsetFetchRequest& request) {
+  if (entry != nullptr && entry->shares) return ErrorCode::group_id_not_found;
   if (entry == nullptr || !entry->consumers || request.groups.empty()) return ErrorCode::none;
   const auto& members = entry->consumers->data().members;
   const auto member = members.find(request.groups.front().member_id.value_or(""));
@@ -339,7 +342,7 @@ std::vector<TopicPartition> GroupOffsets::expired_in(const GroupEntry& entry) co
 void GroupOffsets::expire() {
   for (const auto& place : groups_.places()) {
     GroupEntry* entry = groups_.find(place);
-    if (entry != nullptr) forget(place, *entry, expired_in(*entry));
+    if (entry != nullptr && !entry->shares) forget(place, *entry, expired_in(*entry));
   }
 }
 

@@ -11,6 +11,7 @@
 #include "models/broker/coordinator/consumer_group_records.h"
 #include "models/broker/coordinator/group_records.h"
 #include "models/groups/group.h"
+#include "models/groups/share_group.h"
 #include "models/protocol/ids.h"
 
 namespace logquake::kafka {
@@ -44,14 +45,18 @@ struct GroupEntry {
   int transactional_appends = 0;  // admitted, and not in the log yet
 
   std::optional<ConsumerGroup> consumers;  // a KIP-848 group; `group` is then empty
+  std::optional<ShareGroup> shares;        // likewise; it never has offsets here
 
   bool is_empty() const {
+    if (shares) return shares->data().members.empty();
     return consumers ? consumers->data().members.empty() : group.state() == GroupState::empty;
   }
   std::string state() const {
+    if (shares) return std::string(shares->state());
     return std::string(consumers ? consumers->state() : name_of(group.state()));
   }
   std::optional<Instant> next_deadline() const {
+    if (shares) return shares->next_deadline();
     return consumers ? consumers->next_deadline() : group.next_deadline();
   }
   bool is_unstable(const TopicPartition& partition) const {

@@ -8,6 +8,7 @@
 #include "models/broker/defects.h"
 #include "models/broker/group_facts.h"
 #include "models/broker/probes.h"
+#include "models/protocol/wire/stored_value.h"
 
 namespace logquake::kafka {
 namespace {
@@ -166,9 +167,16 @@ std::optional<GroupShard> GroupStore::load(const TopicPartition& partition,
     if (values.empty() || !consumer_services_.on_loaded) continue;
     GroupEntry& entry = entry_of(group);
     entry.group = Group(group, rules());
-    entry.consumers.emplace(consumer_rules(), decode_consumer_group(values), node_.now());
+    const auto share = values.find({ConsumerGroupKey::share_group});
+    if (share == values.end()) {
+      entry.consumers.emplace(consumer_rules(), decode_consumer_group(values), node_.now());
+    } else {
+      entry.shares.emplace(
+          wire::from_stored<ShareGroupData>(share->second).value_or(ShareGroupData()),
+          node_.now() + share_services.session_timeout(group));
+    }
     // What was loaded may be above the high watermark: the first response waits for a record behind it.
-    values[{ConsumerGroupKey::group_epoch}].clear();
+    values[{entry.shares ? ConsumerGroupKey::share_group : ConsumerGroupKey::group_epoch}].clear();
     shard.consumer_logs[group] = std::make_shared<ConsumerGroupLog>(
         ConsumerGroupLog{.written = std::move(values), .changes = 1});
   }

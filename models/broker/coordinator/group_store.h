@@ -99,6 +99,13 @@ class GroupStore {
   /// Errors: COORDINATOR_NOT_AVAILABLE, NOT_COORDINATOR, UNKNOWN_SERVER_ERROR. Source: K-GRP-42.
   ErrorCode await_saved(const Place& place);
 
+  /// The broker sets these before start(), if its release has share groups.
+  struct ShareServices {
+    std::function<Duration(const std::string& group)> session_timeout{};
+    std::function<void(const Place&)> on_time{};            // It must not block.
+    std::function<ErrorCode(const Place&)> delete_state{};  // It blocks.
+  } share_services;
+
  private:
   std::int32_t partition_of(const std::string& group) const {
     return partition_of_group(group, partition_count_);

@@ -30,9 +30,10 @@ std::vector<TransactionalOffset> end_transaction(std::vector<TransactionalOffset
 ErrorCode GroupOffsets::check_transactional(const OffsetCommitRequest& request) {
   if (const auto error = groups_.check(request.group_id, true); error != ErrorCode::none)
     return error;
+  GroupEntry* entry = groups_.find(request.group_id);
+  if (entry != nullptr && entry->shares) return ErrorCode::group_id_not_found;
   // Without group metadata nothing fences the committer.
   if (request.generation_id < Generation{0} && request.member_id.empty()) return ErrorCode::none;
-  GroupEntry* entry = groups_.find(request.group_id);
   if (entry == nullptr && request.generation_id < Generation{0}) return ErrorCode::none;
   if (entry == nullptr)
     return config_.release.is_kafka_4() ? ErrorCode::illegal_generation

@@ -22,6 +22,7 @@ using TopicSettings = std::map<std::string, std::string>;
 
 /// Whose settings can change while brokers run, as Kafka spells it in ZooKeeper: "topics/orders".
 std::string topic_entity(std::string_view topic);
+std::string group_entity(std::string_view group);
 /// Without a broker: all of them.
 std::string broker_entity(std::optional<BrokerId> broker);
 

@@ -61,6 +61,8 @@ class PartitionWatch {
   /// Blocks until one of them changes or `timeout` is over. Whatever is waited for is to be looked
   /// at anew.
   void wait(Duration timeout) { changed_.wait(timeout); }
+  /// Ends the wait for another reason.
+  void wake() { changed_.notify_all(); }
 
  private:
   friend class Partition;

@@ -26,6 +26,7 @@ bool is_wanted(const DescribeConfigsResource& resource, const std::string& name)
 Error refusal(std::string why) { return {ErrorCode::invalid_request, std::move(why)}; }
 
 SettingTable table_of(ConfigResourceType type) {
+  if (type == ConfigResourceType::group) return share_group_settings();
   return type == ConfigResourceType::topic ? topic_settings() : broker_settings();
 }
 
@@ -190,8 +191,8 @@ void ConfigHandler::add_synonyms(DescribeConfigsResult& result) const {
   const auto in_force = config_.broker().to_properties();
   const auto of_all = cluster_wide_settings(config_);
   for (auto& entry : result.configs) {
-    if (entry.config_source == from_topic)
-      entry.synonyms.push_back({entry.name, entry.value, from_topic});
+    if (entry.config_source == from_topic || entry.config_source == from_group)
+      entry.synonyms.push_back({entry.name, entry.value, entry.config_source});
     const auto names =
         is_of_topic ? inherited_from(entry.name) : std::vector<std::string_view>{entry.name};
     if (names.empty()) continue;
@@ -244,6 +245,25 @@ void ConfigHandler::describe_broker(const DescribeConfigsResource& resource,
   }
 }
 
+void ConfigHandler::describe_group(const DescribeConfigsResource& resource,
+                                   DescribeConfigsResult& result) const {
+  const auto own = config_.of_group(resource.resource_name);
+  for (const auto& [name, value] : config_.group(resource.resource_name).to_properties()) {
+    if (!is_wanted(resource, name)) continue;
+    DescribedConfig entry;
+    entry.name = name;
+    entry.value = value;
+    entry.config_type = type_of(share_group_settings(), name);
+    entry.config_source = own.contains(name) ? from_group : from_default;
+    result.configs.push_back(std::move(entry));
+  }
+}
+
+bool ConfigHandler::is_of_group(ConfigResourceType type, const std::string& name) const {
+  return type == ConfigResourceType::group && !name.empty() &&
+         config_.broker().release.features.share_groups;
+}
+
 DescribeConfigsResponse ConfigHandler::handle(const DescribeConfigsRequest& request) {
   DescribeConfigsResponse response;
   for (const auto& resource : request.resources) {
@@ -254,6 +274,8 @@ DescribeConfigsResponse ConfigHandler::handle(const DescribeConfigsRequest& requ
       describe_topic(resource, result);
     } else if (resource.resource_type == ConfigResourceType::broker) {
       describe_broker(resource, result);
+    } else if (is_of_group(resource.resource_type, resource.resource_name)) {
+      describe_group(resource, result);
     } else {
       result.error_code = ErrorCode::invalid_request;
     }
@@ -271,6 +293,7 @@ Outcome<std::string> ConfigHandler::entity_of(ConfigResourceType type,
     if (name.empty()) return refusal("Default topic resources are not allowed.");
     return topic_entity(name);
   }
+  if (is_of_group(type, name)) return group_entity(name);
   if (type != ConfigResourceType::broker)
     return refusal(format("Unknown resource type {}", static_cast<int>(type)));
   if (name.empty()) return broker_entity(std::nullopt);
@@ -297,6 +320,10 @@ Outcome<> ConfigHandler::judge(ConfigResourceType type, const std::string& name,
         ErrorCode::invalid_config,
         format("Invalid config value for resource ConfigResource(type=TOPIC, name='{}'): {}", name,
                why)};
+  }
+  if (type == ConfigResourceType::group) {
+    const auto judged = config_.broker().shares.of_group(settings);
+    return judged ? Outcome<>() : judged.error();
   }
   std::vector<std::string> fixed;
   std::vector<std::string> of_one;

@@ -33,6 +33,8 @@ class ConfigHandler {
   void describe_topic(const DescribeConfigsResource& resource, DescribeConfigsResult& result);
   void describe_broker(const DescribeConfigsResource& resource,
                        DescribeConfigsResult& result) const;
+  void describe_group(const DescribeConfigsResource& resource, DescribeConfigsResult& result) const;
+  bool is_of_group(ConfigResourceType type, const std::string& name) const;
   /// Whose settings a resource means. Errors: INVALID_REQUEST.
   Outcome<std::string> entity_of(ConfigResourceType type, const std::string& name) const;
   /// Whether the resource could have these settings. Errors: K-API-32/44.

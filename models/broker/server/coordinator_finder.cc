@@ -9,12 +9,15 @@ namespace logquake::kafka {
 FindCoordinatorResponse CoordinatorFinder::handle(const FindCoordinatorRequest& request) {
   FindCoordinatorResponse response;
   const bool is_group = request.key_type == CoordinatorKeyType::group;
-  if (!is_group && request.key_type != CoordinatorKeyType::transaction) {
+  const bool is_share = request.key_type == CoordinatorKeyType::share;
+  if (!is_group && !is_share && request.key_type != CoordinatorKeyType::transaction) {
     response.error_code = ErrorCode::invalid_request;
     return response;
   }
   response.error_code = ErrorCode::coordinator_not_available;
-  const std::string name(is_group ? offsets_topic : transactions_topic);
+  const std::string name(is_group   ? offsets_topic
+                         : is_share ? share_state_topic
+                                    : transactions_topic);
   const auto* topic = metadata_.topic(name);
   if (topic == nullptr) {
     // Whatever comes of it: the client asks again, and may by then find a leader.

@@ -20,7 +20,7 @@ class CoordinatorFinder {
   /// (K-OPS-16). Without it, the topic's present one.
   void set_partition_count(std::int32_t count) { partition_count_ = count; }
 
-  /// Blocks while __consumer_offsets or __transaction_state is created.
+  /// Blocks while the internal topic is created.
   FindCoordinatorResponse handle(const FindCoordinatorRequest& request);
 
  private:

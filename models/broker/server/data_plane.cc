@@ -38,11 +38,13 @@ DataPlane::DataPlane(sim::Node& node, const Wiring& wiring)
              wiring.control_plane),
       configs_(current_, metadata, wiring.control_plane),
       partitions_(metadata, metadata_changed, wiring.controller),
-      records_(node, replicas, metadata) {
+      records_(node, replicas, metadata),
+      shares_(node, {current_, metadata, replicas, groups.groups(), creation_, offsets_}) {
   replicas.listen_to_leadership(
       [this](const TopicPartition& partition, LeaderEpoch epoch, bool leads) {
         groups.on_leadership(partition, epoch, leads);
         transactions_.on_leadership(partition, epoch, leads);
+        shares_.on_leadership(partition, epoch, leads);
       });
 }
 
@@ -138,25 +140,27 @@ void DataPlane::serve() {
   serve_with<DescribeLogDirsRequest>(inspection_);
   transaction_handler_.serve(dispatcher);
   serve_groups(dispatcher, finder_, groups);
+  shares_.serve(dispatcher);
 }
 
 void DataPlane::accept(sim::Listener& listener) {
   std::map<std::string, std::int64_t>
       connections;  // so far, by peer: names stay the same when others come and go
-  while (true) {
+  for (std::int64_t serial = 1;; ++serial) {
     auto accepted = listener.accept();
     if (!accepted) return;
     const std::string host = accepted->peer().host;
     const auto number = ++connections[host];
     auto connection = std::make_shared<sim::Connection>(std::move(*accepted));
-    node_.spawn(format("connection-{}-{}", host, number),
-                [this, host, connection] { serve(*connection, host); });
+    node_.spawn(format("connection-{}-{}", host, number), [this, host, connection, serial] {
+      serve(*connection, {.client_host = host, .connection = serial});
+      if (!is_closed_) shares_.on_disconnect(serial);
+    });
   }
 }
 
 // One request at a time, answers in order (K-WIRE-7).
-void DataPlane::serve(sim::Connection& connection, const std::string& host) {
-  RequestContext context{.client_host = host};
+void DataPlane::serve(sim::Connection& connection, RequestContext context) {
   std::optional<std::pair<ApiKey, std::int16_t>> previous;  // a connection mostly repeats one API
 
   while (true) {

@@ -25,6 +25,7 @@
 #include "models/broker/server/produce_handler.h"
 #include "models/broker/server/records_handler.h"
 #include "models/broker/server/request_dispatcher.h"
+#include "models/broker/server/share_requests.h"
 #include "models/broker/server/transaction_handler.h"
 #include "sim/base/format.h"
 
@@ -73,7 +74,7 @@ class DataPlane {
   GroupServices group_services();
   void serve();
   void accept(sim::Listener& listener);
-  void serve(sim::Connection& connection, const std::string& host);
+  void serve(sim::Connection& connection, RequestContext context);
 
   sim::Node& node_;
   CurrentConfig& current_;
@@ -92,6 +93,7 @@ class DataPlane {
   ConfigHandler configs_;
   PartitionHandler partitions_;
   RecordsHandler records_;
+  ShareRequests shares_;
   std::unique_ptr<MetadataHandler> metadata_handler_;
   sim::Listener listener_;
   bool is_closed_ = false;

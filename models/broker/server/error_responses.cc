@@ -29,6 +29,9 @@
 #include "models/protocol/partition_reassignments.h"
 #include "models/protocol/produce.h"
 #include "models/protocol/raft_voters.h"
+#include "models/protocol/share_fetch.h"
+#include "models/protocol/share_group_messages.h"
+#include "models/protocol/share_state_messages.h"
 #include "models/protocol/transaction_admin.h"
 #include "models/protocol/transactions.h"
 
@@ -103,20 +106,25 @@ void visit_one_of(const sim::Payload& body, const Visitor& visit) {
 
 template <class Visitor>
 void visit_request(const sim::Payload& body, const Visitor& visit) {
-  visit_one_of<ProduceRequest, FetchRequest, ListOffsetsRequest, MetadataRequest,
-               OffsetCommitRequest, OffsetFetchRequest, FindCoordinatorRequest, JoinGroupRequest,
-               HeartbeatRequest, LeaveGroupRequest, SyncGroupRequest, DescribeGroupsRequest,
-               ListGroupsRequest, ApiVersionsRequest, CreateTopicsRequest, DeleteTopicsRequest,
-               DeleteRecordsRequest, InitProducerIdRequest, OffsetForLeaderEpochRequest,
-               DescribeConfigsRequest, AlterConfigsRequest, CreatePartitionsRequest,
-               DeleteGroupsRequest, ElectLeadersRequest, IncrementalAlterConfigsRequest,
-               AlterPartitionReassignmentsRequest, ListPartitionReassignmentsRequest,
-               OffsetDeleteRequest, DescribeClusterRequest, AddPartitionsToTxnRequest,
-               AddOffsetsToTxnRequest, EndTxnRequest, WriteTxnMarkersRequest,
-               TxnOffsetCommitRequest, DescribeProducersRequest, DescribeTransactionsRequest,
-               ListTransactionsRequest, DescribeLogDirsRequest, DescribeQuorumRequest,
-               AddRaftVoterRequest, RemoveRaftVoterRequest, DescribeTopicPartitionsRequest,
-               ConsumerGroupHeartbeatRequest, ConsumerGroupDescribeRequest>(body, visit);
+  visit_one_of<
+      ProduceRequest, FetchRequest, ListOffsetsRequest, MetadataRequest, OffsetCommitRequest,
+      OffsetFetchRequest, FindCoordinatorRequest, JoinGroupRequest, HeartbeatRequest,
+      LeaveGroupRequest, SyncGroupRequest, DescribeGroupsRequest, ListGroupsRequest,
+      ApiVersionsRequest, CreateTopicsRequest, DeleteTopicsRequest, DeleteRecordsRequest,
+      InitProducerIdRequest, OffsetForLeaderEpochRequest, DescribeConfigsRequest,
+      AlterConfigsRequest, CreatePartitionsRequest, DeleteGroupsRequest, ElectLeadersRequest,
+      IncrementalAlterConfigsRequest, AlterPartitionReassignmentsRequest,
+      ListPartitionReassignmentsRequest, OffsetDeleteRequest, DescribeClusterRequest,
+      AddPartitionsToTxnRequest, AddOffsetsToTxnRequest, EndTxnRequest, WriteTxnMarkersRequest,
+      TxnOffsetCommitRequest, DescribeProducersRequest, DescribeTransactionsRequest,
+      ListTransactionsRequest, DescribeLogDirsRequest, DescribeQuorumRequest, AddRaftVoterRequest,
+      RemoveRaftVoterRequest, DescribeTopicPartitionsRequest, ConsumerGroupHeartbeatRequest,
+      ConsumerGroupDescribeRequest, ShareGroupHeartbeatRequest, ShareGroupDescribeRequest,
+      ShareFetchRequest, ShareAcknowledgeRequest, DescribeShareGroupOffsetsRequest,
+      AlterShareGroupOffsetsRequest, DeleteShareGroupOffsetsRequest,
+      ShareStateRequest<InitializeState>, ShareStateRequest<ReadState>,
+      ShareStateRequest<WriteState>, ShareStateRequest<DeleteState>,
+      ShareStateRequest<SummarizeState>>(body, visit);
 }
 
 class Failure {
@@ -280,6 +288,36 @@ class Failure {
     return response;
   }
 
+  ShareGroupDescribeResponse of(const ShareGroupDescribeRequest& request) const {
+    auto [failed, response] = split(request);
+    for (const auto& group : failed) response.groups.push_back({error_, {}, group});
+    return response;
+  }
+
+  DescribeShareGroupOffsetsResponse of(const DescribeShareGroupOffsetsRequest& request) const {
+    DescribeShareGroupOffsetsResponse response;
+    for (const auto& group : request.groups)
+      response.groups.push_back({group.group_id, {}, error_});
+    return response;
+  }
+
+  ShareFetchResponse of(const ShareFetchRequest& request) const {
+    return of_share_session(request);
+  }
+  ShareAcknowledgeResponse of(const ShareAcknowledgeRequest& request) const {
+    return of_share_session(request);
+  }
+
+  template <class Operation>
+  ShareStateResponse<Operation> of(const ShareStateRequest<Operation>& request) const {
+    ShareStateResponse<Operation> response;
+    for (const auto& topic : request.state_topics) {
+      auto& results = response.results.emplace_back(topic.topic_id).partitions;
+      for (const auto& each : topic.partitions) results.push_back({each.partition, error_});
+    }
+    return response;
+  }
+
   /// Partitions are added all or none.
   AddPartitionsToTxnResponse of(const AddPartitionsToTxnRequest& request) const {
     constexpr std::int16_t between_brokers = 4;
@@ -377,6 +415,39 @@ class Failure {
     if (const auto* rest = entries_of(request); rest != nullptr && !rest->empty())
       parts.response_to_rest = run(request);
     return parts;
+  }
+
+  /// The broker gets the request without what fails, so that the epoch of the session advances.
+  template <class Request>
+  typename Request::Response of_share_session(Request request) const {
+    if (error_ == ErrorCode::share_session_not_found ||
+        error_ == ErrorCode::invalid_share_session_epoch ||
+        error_ == ErrorCode::share_session_limit_reached ||
+        error_ == ErrorCode::group_authorization_failed)
+      return {.error_code = error_};
+    constexpr bool fetches = std::is_same_v<Request, ShareFetchRequest>;
+    const auto failed = take_failed(request);
+    if constexpr (fetches) {
+      // The client takes these partitions for members of its session, unless it may not read them.
+      for (auto topic :
+           error_ == ErrorCode::topic_authorization_failed ? decltype(failed)() : failed) {
+        for (auto& each : topic.partitions) each.acknowledgement_batches.clear();
+        request.topics.push_back(std::move(topic));
+        request.max_records = 0;
+      }
+    }
+    auto response = run(request);
+    for (const auto& topic : failed) {
+      auto& results = response.responses.emplace_back(topic.topic_id).partitions;
+      for (const auto& each : topic.partitions) {
+        results.push_back({each.partition_index, error_});
+        results.back().current_leader = {};
+        if constexpr (fetches) {
+          if (!each.acknowledgement_batches.empty()) results.back().acknowledge_error_code = error_;
+        }
+      }
+    }
+    return response;
   }
 
   template <class Topics, class Results>

@@ -53,6 +53,8 @@ void MetadataPublisher::apply_settings(const kraft::MetadataState& state) {
     if (entity.starts_with(of_topics)) {
       current_.set_topic(entity.substr(of_topics.size()), settings);
       if (!is_new) data_.record_settings(entity);
+    } else if (const auto of_groups = group_entity(""); entity.starts_with(of_groups)) {
+      current_.set_group(entity.substr(of_groups.size()), settings);
     } else if (entity == of_all || entity == own) {
       current_.set_brokers(state.settings_at(of_all), state.settings_at(own));
       data_.logs.set_config(data_.config);

@@ -32,6 +32,7 @@ void add_features(const Release& release, ApiVersionsResponse& response) {
   add("eligible.leader.replicas.version", release.features.eligible_leader_replicas ? 1 : 0);
   add("group.version", release.features.consumer_groups ? 1 : 0);
   add("metadata.version", release.metadata_version);
+  add("share.version", release.features.share_groups ? 1 : 0);
   add("transaction.version", release.features.transaction_version);
 }
 

@@ -17,10 +17,11 @@ namespace logquake::kafka {
 
 /// Who sent a request.
 struct RequestContext {
-  std::string client_id;
+  std::string client_id{};
   std::string client_host;  // the sending node's name
   std::int16_t api_version =
-      -1;  // of the request: what older clients know follows from it (K-ERR-2)
+      -1;                       // of the request: what older clients know follows from it (K-ERR-2)
+  std::int64_t connection = 0;  // The broker numbers the connections that it accepts.
 };
 
 /// What becomes of the connection after a request.

@@ -33,6 +33,9 @@
 #include "models/protocol/produce.h"
 #include "models/protocol/raft_voters.h"
 #include "models/protocol/sasl.h"
+#include "models/protocol/share_fetch.h"
+#include "models/protocol/share_group_messages.h"
+#include "models/protocol/share_state_messages.h"
 #include "models/protocol/transaction_admin.h"
 #include "models/protocol/transactions.h"
 
@@ -117,8 +120,20 @@ constexpr std::array apis{
     spoken<ConsumerGroupHeartbeatRequest>(1, 0),
     spoken<ConsumerGroupDescribeRequest>(1, 0),
     spoken<DescribeTopicPartitionsRequest>(0, 0),
+    spoken<ShareGroupHeartbeatRequest>(1, 0),
+    spoken<ShareGroupDescribeRequest>(1, 0),
+    spoken<ShareFetchRequest>(2, 0),
+    spoken<ShareAcknowledgeRequest>(2, 0),
     spoken<AddRaftVoterRequest>(1, 0),
     spoken<RemoveRaftVoterRequest>(0, 0),
+    spoken<ShareStateRequest<InitializeState>>(0, 0),
+    spoken<ShareStateRequest<ReadState>>(0, 0),
+    spoken<ShareStateRequest<WriteState>>(1, 0),
+    spoken<ShareStateRequest<DeleteState>>(0, 0),
+    spoken<ShareStateRequest<SummarizeState>>(1, 0),
+    spoken<DescribeShareGroupOffsetsRequest>(1, 0),
+    spoken<AlterShareGroupOffsetsRequest>(0, 0),
+    spoken<DeleteShareGroupOffsetsRequest>(0, 0),
 };
 
 }  // namespace
