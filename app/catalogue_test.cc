@@ -21,21 +21,22 @@ struct CatalogueSection {
 };
 
 std::vector<CatalogueSection> catalogue_sections() {
-  return {{"Kafka",
-           {"kafka-", "kraft-", "transaction", "consumer-", "administration-", "groups-", "keyed-",
-            "client-", "libraries-", "operations-", "replication-", "served-", "standard-"}},
-          {"Change data capture with Debezium",
-           {"cdc-", "tables-cdc", "tables-five-ways", "tables-incremental-", "tables-outbox"}},
-          {"Kafka Connect and JDBC",
-           {"tables-", "connect-", "exactly-once-", "incrementing-", "pipeline-", "users-",
-            "workers-"}},
-          {"MariaDB", {"database-", "replicas-"}},
-          {"PostgreSQL", {"pg-", "postgres-"}},
-          {"Kafka Streams", {"streams-"}},
-          {"RabbitMQ", {"queue-"}},
-          {"Services and scheduled jobs", {"service", "listeners-", "scheduler-", "naive/"}},
-          {"ZooKeeper", {"zookeeper-"}},
-          {"Gossip", {"gossip"}}};
+  return {
+      {"Kafka",
+       {"kafka-", "kraft-", "transaction", "consumer-", "share-", "administration-", "groups-",
+        "keyed-", "client-", "libraries-", "operations-", "replication-", "served-", "standard-"}},
+      {"Change data capture with Debezium",
+       {"cdc-", "tables-cdc", "tables-five-ways", "tables-incremental-", "tables-outbox"}},
+      {"Kafka Connect and JDBC",
+       {"tables-", "connect-", "exactly-once-", "incrementing-", "pipeline-", "users-",
+        "workers-"}},
+      {"MariaDB", {"database-", "replicas-"}},
+      {"PostgreSQL", {"pg-", "postgres-"}},
+      {"Kafka Streams", {"streams-"}},
+      {"RabbitMQ", {"queue-"}},
+      {"Services and scheduled jobs", {"service", "listeners-", "scheduler-", "naive/"}},
+      {"ZooKeeper", {"zookeeper-"}},
+      {"Gossip", {"gossip"}}};
 }
 
 /// Empty if no section lists the path.

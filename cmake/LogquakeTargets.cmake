@@ -70,7 +70,7 @@ logquake_prelude(logquake_prelude_for_scenarios prelude_for_scenarios.h fmt::fmt
 function(logquake_use_scenario_prelude)
   foreach(name connect_system database_system effects service_test init interpreters kafka_scenarios kafka_system program_traffic
       callers_system platform postgres_system queue_system real_database real_servers services_kit services_system
-      streams_system user_programs)
+      share_system streams_system user_programs)
     logquake_use_prelude(logquake_${name} logquake_prelude_for_scenarios)
   endforeach()
 endfunction()

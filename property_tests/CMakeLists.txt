@@ -6,6 +6,7 @@ logquake_test(promises
     jdbc_test.cc
     quorum_test.cc
     replication_test.cc
+    share_groups_test.cc
     transactions_test.cc
     engine/handlers_test.cc
     engine/mistakes_test.cc

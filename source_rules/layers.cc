@@ -36,7 +36,8 @@ constexpr std::string_view program_facts =
     "scenarios/user_programs/facts.h scenarios/user_programs/workloads/http_request.h";
 constexpr std::string_view platform =
     "scenarios/platform scenarios/postgres scenarios/program_traffic scenarios/user_programs "
-    "scenarios/services scenarios/queue scenarios/streams scenarios/connect scenarios/kafka "
+    "scenarios/services scenarios/queue scenarios/share scenarios/streams scenarios/connect "
+    "scenarios/kafka "
     "scenarios/operations scenarios/database scenarios/zookeeper importers scenarios/common "
     "models/* ENGINE";
 constexpr std::string_view everything =
@@ -148,6 +149,10 @@ constexpr auto layers = std::to_array<Layer>({
     {"models/broker/transactions",
      "models/broker models/broker/coordinator models/broker/metadata models/broker/replication "
      "models/protocol sim sim/base"},
+    {"models/broker/share",
+     "models/broker models/broker/controller models/broker/coordinator models/broker/metadata "
+     "models/broker/replication models/broker/transactions models/groups models/protocol sim "
+     "sim/base"},
     {"models/kraft", "models/protocol sim sim/base"},
     {"models/broker/kraft",
      "models/broker models/broker/metadata models/kraft models/protocol sim sim/base"},
@@ -252,6 +257,7 @@ constexpr auto layers = std::to_array<Layer>({
     {"scenarios/connect", "scenarios/kafka scenarios/database CORE"},
     {"scenarios/postgres",
      "scenarios/connect scenarios/kafka scenarios/database scenarios/common models/* ENGINE"},
+    {"scenarios/share", "scenarios/kafka CORE"},
     {"scenarios/streams", "scenarios/kafka CORE"},
     {"scenarios/queue", "scenarios/kafka CORE"},
     {"scenarios/operations", "scenarios/kafka CORE"},

@@ -10,6 +10,8 @@ import jsonschema
 import pytest
 from conftest import ROOT, Cli
 
+import logquake
+
 STORY = ROOT / "conformance/faults/stories/one-power.toml"
 
 
@@ -122,6 +124,34 @@ def test_kafka_20734(cli: Cli, tmp_path: pathlib.Path, release: str, clauses: li
     assert [each["clause"] for each in result["violations"]] == clauses
     assert result["environment"]["start"] == "warm"
     assert ("WriteTxnMarkers" in (tmp_path / "r/messages.jsonl").read_text()) == (not clauses)
+
+
+@pytest.mark.release
+def test_a_share_group_survives_a_real_leaders_crash(cli: Cli) -> None:
+    cli("setup", code=0)
+    result = json.loads(cli("run", "share-leader-failover", "--set", "cluster.runtime=real", "--allow-programs", "--format", "json",
+                            code=0).stdout)
+    flow, = (each for each in result["flows"] if each["to"] == "share group workers")
+    assert flow["delivered"] + flow["duplicated"] == flow["total"] == 200
+
+
+@pytest.mark.release
+def test_kafkas_tools_use_a_served_share_group(cli: Cli, cache: pathlib.Path, tmp_path: pathlib.Path) -> None:
+    cli("setup", code=0)
+    (tmp_path / "served.toml").write_text('cluster.brokers = 3\ntopic = [{ name = "jobs" }]\n')
+    jars = next(cache.rglob("kafka-tools-4*.jar")).parent
+    with logquake.start(tmp_path / "served.toml", out=tmp_path / "session") as platform:
+        def tool(name: str, words: str, lines: str = "") -> list[str]:
+            command = ["java", "-cp", f"{jars}/*", f"org.apache.kafka.tools.{name}", "--bootstrap-server", platform.bootstrap_servers]
+            return subprocess.run([*command, *words.split()], input=lines, capture_output=True, text=True, check=True).stdout.split()
+
+        groups = "consumer.group.ShareGroupCommand"
+        tool("ConsoleProducer", "--topic jobs", "a\nb\n")
+        tool(groups, "--reset-offsets --group workers --topic jobs --to-earliest --execute")
+        assert tool("consumer.ConsoleShareConsumer", "--topic jobs --group workers --max-messages 2") == ["a", "b"]
+        assert tool(groups, "--list --state")[2:] == ["workers", "Empty"]
+        tool(groups, "--delete --group workers")
+        assert tool(groups, "--list") == []
 
 
 @pytest.mark.release

@@ -6,7 +6,7 @@ if(LOGQUAKE_BUILD_TESTS)
   set_tests_properties(steps.environment PROPERTIES FIXTURES_SETUP steps-python LABELS "steps;slow" COST 1000)
   set(parts java python tally)
   if(CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
-    list(APPEND parts handlers)
+    list(APPEND parts handlers share_groups)
   endif()
   foreach(part ${parts})
     add_test(NAME steps.${part} COMMAND ${python} -B -m pytest -p no:cacheprovider -q test_${part}.py

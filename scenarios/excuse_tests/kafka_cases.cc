@@ -129,6 +129,15 @@ std::vector<ExcuseCase> kafka_cases() {
       {"kafka.slow-poll",
        {runs::slow_consumer()},
        run_with({consumer + "max.poll.interval.ms=60000"}, "consumer.never-polls")},
+      {"share.slow-poll",
+       {"share-leader-failover",
+        1,
+        {"fault=[]", "workload.1.members=1", "workload.1.processing=20s",
+         "workload.1.properties/max.poll.records=500"}},
+       run_with(
+           {"workload.1.processing=10ms",
+            R"(fault=[{ at = "9s", invoke = { action = "fail-requests", argument = "WriteShareGroupState error=INVALID_REQUEST count=1" } }])"},
+           "share.lock-lost-in-rollback")},
       {"kafka.slow-transaction", {runs::slow_copier()}, run_with({}, "consumer.never-polls")},
       {"kafka.acks-1", {"kafka-acks-1"}, with<kafka::ProduceAcknowledged>([](auto& fact) {
          fact.acks = -1;

@@ -51,6 +51,7 @@ logquake_library(kafka_system
     ledger/readers.cc
     ledger/record_fates.cc
     ledger/send_times.cc
+    ledger/share_reader.cc
     ledger/group_picture.cc
     ledger/replication_picture.cc
     ledger/topic_cards.cc

@@ -1,7 +1,7 @@
 # The kit "kafka".
 logquake_library(kafka_scenarios
   SOURCES kafka_kit.cc
-  PUBLIC logquake::cluster logquake::engine logquake::platform logquake::postgres_system
+  PUBLIC logquake::cluster logquake::engine logquake::platform logquake::postgres_system logquake::share_system
   PRIVATE logquake::zookeeper_scenarios)
 
 # The kit "services": the Kafka platform with all systems that build on it.

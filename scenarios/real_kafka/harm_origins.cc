@@ -11,6 +11,7 @@
 #include "reports/stored_names.h"
 #include "scenarios/connect/excuses.h"
 #include "scenarios/kafka/excuses.h"
+#include "scenarios/kafka/share_causes.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 
@@ -36,6 +37,8 @@ bool is_decided_by_client(std::string_view entry) {
                            excuses::no_offset_reset.name,
                            causes::moved_offsets.name,
                            causes::rewind.name,
+                           causes::share_ignored_failure.name,
+                           causes::share_rejected.name,
                            causes::split_key.name,
                            causes::added_partitions.name,
                            causes::large_request.name,
@@ -163,6 +166,7 @@ bool may_show_as(const std::string& exact, const std::string& seen) {
       std::to_array<Causes>({{excuses::expired_offset.name, causes::begins_at_earliest.name},
                              {excuses::expired_offset.name, excuses::begins_at_latest.name},
                              {excuses::slow_poll.name, causes::at_least_once_commits.name},
+                             {causes::share_lock_expired.name, causes::share_redelivery.name},
                              {causes::too_few_in_sync.name, causes::client_error.name},
                              {excuses::slow_transaction.name, causes::client_error.name},
                              {causes::expired_transactional_id.name, causes::client_error.name}});

@@ -21,7 +21,8 @@ class EventLedger {
  private:
   const Mirror& mirror_;
   std::string to_server_ = mirror_.to_server;
-  Topics topics_{{std::string(kafka::offsets_topic), std::string(kafka::transactions_topic)},
+  Topics topics_{{std::string(kafka::offsets_topic), std::string(kafka::transactions_topic),
+                  std::string(kafka::share_state_topic)},
                  false};
   Readers readers_{topics_};
   Databases databases_;

@@ -42,6 +42,7 @@ void Readers::on_fact(const sim::TraceEvent& event) {
   if (!topics_.history().transactions().just_decided().empty()) note_commits();
 
   kinds_.pass(event, [&] { read_fact(event); });
+  share_kinds_.pass(event, [&] { shares_.on_fact(event); });
 }
 
 [[gnu::noinline]] void Readers::note_commits() {

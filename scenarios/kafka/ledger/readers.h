@@ -7,6 +7,7 @@
 #include <string>
 
 #include "models/protocol/ids.h"
+#include "scenarios/kafka/ledger/share_readers.h"
 #include "scenarios/kafka/ledger/topic_reader.h"
 #include "sim/base/cached_map.h"
 #include "sim/trace/kind_filter.h"
@@ -15,7 +16,7 @@ namespace logquake::scenario::ledger {
 
 class Readers {
  public:
-  explicit Readers(Topics& topics) : topics_(topics) {}
+  explicit Readers(Topics& topics) : topics_(topics), shares_(topics) {}
 
   /// The reader with that target, group and topic; made where there is none.
   TopicReader& add(const TopicReader::Options& options);
@@ -24,6 +25,7 @@ class Readers {
   void on_fact(const sim::TraceEvent& event);
   void end_transaction(const TransactionLog::Transaction& transaction, bool is_committed);
   Topics& topics() { return topics_; }
+  ShareReaders& shares() { return shares_; }
 
   /// Calls `visit(reader, records)` for the group's readers of the partition.
   template <class Visit>
@@ -67,11 +69,13 @@ class Readers {
   void read_member_fact(const sim::TraceEvent& event);
   void read_eviction(const sim::TraceEvent& event);
   Topics& topics_;
+  ShareReaders shares_;
   std::deque<TopicReader> readers_;
   CachedMap<std::string, std::vector<TopicReader*>> by_group_;
   std::set<std::string, std::less<>> instant_;
   std::map<std::string, std::map<std::size_t, std::int64_t>> other_commits_;
   sim::KindFilter kinds_;
+  sim::KindFilter share_kinds_;
 };
 
 }  // namespace logquake::scenario::ledger

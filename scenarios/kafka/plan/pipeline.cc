@@ -90,7 +90,8 @@ void add_consumer(Link& link, const kafka::Config& config, const std::vector<Set
 }
 
 void describe_workloads(const KafkaPlan& plan, Pipeline& pipeline) {
-  pipeline.internal_topics.insert({"__consumer_offsets", "__transaction_state", "_schemas"});
+  pipeline.internal_topics.insert(
+      {"__consumer_offsets", "__transaction_state", "__share_group_state", "_schemas"});
   const auto library = java_client(plan.cluster.release).library;
   std::map<std::string, int> producers;
   for (const auto& workload : plan.produce) {

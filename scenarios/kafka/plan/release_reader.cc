@@ -91,6 +91,7 @@ void read_release(TableReader& table, const std::string& usual_version,
                Phrase("Kafka {} has no ZooKeeper mode: expected \"kraft\", or version = \"3.9\"",
                       version));
   cluster.release = kafka::release_named(version, is_kraft || is_kafka_4);
+  cluster.release.has_further_apis = table.text("runtime") == "real";
   if (version != "3.7" && version != "4.3" && table.text("runtime") != "real")
     table.problems().leave_out(
         format("what else is particular to Kafka {}: the model has its features and defaults, and "

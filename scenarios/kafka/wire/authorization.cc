@@ -19,6 +19,8 @@
 #include "models/protocol/group_offsets.h"
 #include "models/protocol/init_producer_id.h"
 #include "models/protocol/produce.h"
+#include "models/protocol/share_fetch.h"
+#include "models/protocol/share_group_messages.h"
 #include "models/protocol/transaction_admin.h"
 #include "models/protocol/transactions.h"
 #include "sim/base/format.h"
@@ -121,6 +123,7 @@ class Guard {
     switch (key) {
       case ApiKey::find_coordinator: {
         const auto& request = as<FindCoordinatorRequest>();
+        if (request.key_type == CoordinatorKeyType::share) return need(Op::cluster_action);
         return need(Op::describe,
                     request.key_type == CoordinatorKeyType::group ? groups : transactions,
                     request.key);
@@ -133,13 +136,8 @@ class Guard {
         return need(Op::read, groups, as<HeartbeatRequest>().group_id);
       case ApiKey::leave_group:
         return need(Op::read, groups, as<LeaveGroupRequest>().group_id);
-      case ApiKey::consumer_group_heartbeat: {
-        const auto& request = as<ConsumerGroupHeartbeatRequest>();
-        need(Op::read, groups, request.group_id);
-        if (!request.subscribed_topic_names) return;
-        for (const auto& name : *request.subscribed_topic_names) need(Op::describe, topics, name);
-        return;
-      }
+      case ApiKey::consumer_group_heartbeat:
+        return check_subscription(as<ConsumerGroupHeartbeatRequest>());
       case ApiKey::offset_commit:
         need(Op::read, groups, as<OffsetCommitRequest>().group_id);
         return need_each(Op::read, topics);
@@ -159,6 +157,44 @@ class Guard {
       case ApiKey::list_groups:
         if (may_.allow(Op::describe)) return;
         return hide(groups, &ListGroupsResponse::groups, &ListedGroup::group_id);
+      default:
+        return check_share_groups(key);
+    }
+  }
+
+  template <class Heartbeat>
+  void check_subscription(const Heartbeat& request) {
+    need(Op::read, groups, request.group_id);
+    if (!request.subscribed_topic_names) return;
+    for (const auto& name : *request.subscribed_topic_names) need(Op::describe, topics, name);
+  }
+
+  void check_share_groups(ApiKey key) {
+    switch (key) {
+      case ApiKey::share_group_heartbeat:
+        return check_subscription(as<ShareGroupHeartbeatRequest>());
+      case ApiKey::share_group_describe:
+        return need_each(Op::describe, groups);
+      case ApiKey::share_fetch:
+        need(Op::read, groups, as<ShareFetchRequest>().group_id.value_or(""));
+        return need_each(Op::read, topics);
+      case ApiKey::share_acknowledge:
+        need(Op::read, groups, as<ShareAcknowledgeRequest>().group_id.value_or(""));
+        return need_each(Op::read, topics);
+      case ApiKey::describe_share_group_offsets:
+        for (const auto& each : as<DescribeShareGroupOffsetsRequest>().groups)
+          need(Op::describe, groups, each.group_id);
+        return;
+      case ApiKey::alter_share_group_offsets:
+        need(Op::read, groups, as<AlterShareGroupOffsetsRequest>().group_id);
+        for (const auto& each : as<AlterShareGroupOffsetsRequest>().topics)
+          need(Op::read, topics, each.topic_name);
+        return;
+      case ApiKey::delete_share_group_offsets:
+        need(Op::remove, groups, as<DeleteShareGroupOffsetsRequest>().group_id);
+        for (const auto& each : as<DeleteShareGroupOffsetsRequest>().topics)
+          need(Op::read, topics, each.topic_name);
+        return;
       default:
         return check_transactions(key);
     }

@@ -14,6 +14,7 @@
 #include "models/protocol/init_producer_id.h"
 #include "models/protocol/list_offsets.h"
 #include "models/protocol/produce.h"
+#include "models/protocol/share_fetch.h"
 #include "scenarios/kafka/wire/old_records.h"
 #include "sim/base/format.h"
 
@@ -50,6 +51,12 @@ void advertise_in(Endpoint& endpoint, const Advertise& advertise) {
 
 KafkaExchange versions(const ApiVersionsRequest& request, const Release& release) {
   return one(request, [release](ApiVersionsResponse& response) {
+    // A real broker lists the adapter's requests itself, and those that only it has.
+    std::erase_if(response.api_keys, [&release](const auto& each) {
+      return adapter_api(each.api_key) != nullptr ||
+             (release.api(each.api_key) != nullptr ? !release.handled_versions(each.api_key)
+                                                   : !release.has_further_apis);
+    });
     for (auto& range : response.api_keys) {
       if (const auto* api = release.api(range.api_key))
         range = {api->key, api->oldest, api->newest};
@@ -175,6 +182,15 @@ Outcome<KafkaExchange> fetch(FetchRequest request, std::int16_t version, TopicId
   });
 }
 
+/// ShareFetch and ShareAcknowledge.
+template <class Request>
+KafkaExchange share_session(Request request, const TopicIds& ids, const Advertise& advertise) {
+  for (auto& topic : request.topics) topic.topic = ids.name_of(topic.topic_id);
+  return one(std::move(request), [&advertise](Request::Response& response) {
+    for (auto& endpoint : response.node_endpoints) advertise_in(endpoint, advertise);
+  });
+}
+
 // K-API-2a
 KafkaExchange offsets(ListOffsetsRequest request, std::int16_t version) {
   constexpr Timestamp earliest_local = -4;
@@ -296,6 +312,10 @@ bool needs_ids(const RequestEnvelope& request, const TopicIds& ids) {
             std::ranges::any_of(asked->topics, is_new) ||
             std::ranges::any_of(asked->forgotten_topics, is_new));
   }
+  if (const auto* asked = request.body.as<ShareFetchRequest>())
+    return std::ranges::any_of(asked->topics, is_new);
+  if (const auto* asked = request.body.as<ShareAcknowledgeRequest>())
+    return std::ranges::any_of(asked->topics, is_new);
   if (const auto* asked = request.body.as<MetadataRequest>()) return asks_by_id(*asked);
   const auto* asked = request.body.as<DeleteTopicsRequest>();
   return asked != nullptr &&
@@ -317,6 +337,10 @@ Outcome<KafkaExchange> exchange(const Release& release, const RequestEnvelope& r
       asked != nullptr && version >= offsets_by_id)
     return commit_by_id(*asked, ids);
   if (const auto* asked = body.as<FetchRequest>()) return fetch(*asked, version, ids);
+  if (const auto* asked = body.as<ShareFetchRequest>())
+    return share_session(*asked, ids, advertise);
+  if (const auto* asked = body.as<ShareAcknowledgeRequest>())
+    return share_session(*asked, ids, advertise);
   if (const auto* asked = body.as<ApiVersionsRequest>()) return versions(*asked, release);
   if (const auto* asked = body.as<MetadataRequest>())
     return metadata(*asked, version, ids, advertise);

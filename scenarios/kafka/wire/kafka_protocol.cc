@@ -98,11 +98,6 @@ class KafkaInterpreter : public Interpreter {
     return {};
   }
 
-  static bool is_of_share_group(ByteView frame) {
-    const auto key = kafka::wire::Reader(frame).int16();
-    return (key >= 76 && key <= 79) || (key >= 90 && key <= 92);  // KIP-932
-  }
-
   // A broker reads one request at a time. Those that produce go on ahead, as they would into the
   // buffer of its socket; their answers are small.
   bool is_full() const {
@@ -123,10 +118,9 @@ class KafkaInterpreter : public Interpreter {
       return true;
     }
     if (reject_api_versions(frame, passage)) return true;
-    const auto request = kafka::wire::decode_request(frame);
+    const auto request = read_request(frame);
     if (!request) {
-      passage.hang_up =
-          is_of_share_group(frame) ? "share groups are not modelled" : request.error().message;
+      passage.hang_up = request.error().message;
       return true;
     }
     if (const auto* api = release_.api(request->api_key);
@@ -145,6 +139,10 @@ class KafkaInterpreter : public Interpreter {
     }
     if (adapter_api(request->api_key) != nullptr) {
       answer_for_broker(*request, passage);
+      return true;
+    }
+    if (request->body.as<kafka::OpaqueFrame>() != nullptr) {
+      pass_on(*request, passage);
       return true;
     }
     if (needs_topic_ids(*request, ids_) && !std::exchange(has_asked_for_ids_, true)) {
@@ -176,6 +174,26 @@ class KafkaInterpreter : public Interpreter {
       ask_what_is_allowed(*request, std::move(*exchange), passage);
     }
     return true;
+  }
+
+  kafka::Outcome<kafka::RequestEnvelope> read_request(ByteView frame) const {
+    kafka::wire::Reader header(frame);
+    const auto key = static_cast<kafka::ApiKey>(header.int16());
+    const auto version = header.int16();
+    const kafka::CorrelationId correlation(header.int32());
+    if (!header.ok() || !release_.has_further_apis || release_.api(key) != nullptr)
+      return kafka::wire::decode_request(frame);
+    return kafka::RequestEnvelope{key, correlation, client_,
+                                  kafka::OpaqueFrame{{frame.begin(), frame.end()}}, version};
+  }
+
+  void pass_on(const kafka::RequestEnvelope& request, Passage& passage) {
+    if (!security_->permissions_of(sasl_).is_unrestricted) {
+      passage.hang_up = format("ACLs cannot be checked for requests with API key {}",
+                               std::to_underlying(request.api_key));
+      return;
+    }
+    ask(request, {{request.body}, [](const auto& answers) { return answers.front(); }}, passage);
   }
 
   /// Waits for a round trip, so that a broker that is frozen or cut off does not answer.
@@ -272,6 +290,10 @@ class KafkaInterpreter : public Interpreter {
       if (first.version == bare_token) {
         if (!passage.hang_up)
           send_frame(body.as<kafka::SaslAuthenticateResponse>()->auth_bytes, passage);
+        continue;
+      }
+      if (const auto* opaque = body.as<kafka::OpaqueFrame>()) {
+        send_frame(opaque->frame, passage);
         continue;
       }
       if (const auto* produced = body.as<kafka::ProduceResponse>()) {

@@ -55,6 +55,12 @@ class KafkaDoor : public ::testing::Test {
     return *response.body.template as<typename Request::Response>();
   }
 
+  void use_real_brokers() {
+    auto release = kafka_4_3();
+    release.has_further_apis = true;
+    door_ = scenario::kafka_interpreter_for(release, {});
+  }
+
   void narrow_release() {
     door_ = scenario::kafka_interpreter_for(
         {.apis = {{ApiKey::fetch, 4, 13}, {ApiKey::api_versions, 0, 2}}}, {});
@@ -100,6 +106,16 @@ TEST_F(KafkaDoor, RefusesWhatItsReleaseDoesNotHave) {
   EXPECT_TRUE(hear(frame_of(FetchRequest{}, 14)).hang_up);
   EXPECT_TRUE(hear(frame_of(HeartbeatRequest{}, 4)).hang_up);
   EXPECT_EQ(hear(frame_of(FetchRequest{}, 13)).inward.size(), 1U);
+}
+
+TEST_F(KafkaDoor, PassesAnUnknownRequestOnlyToRealBrokers) {
+  auto frame = frame_of(HeartbeatRequest{}, 0);
+  frame[5] = std::byte{88};  // StreamsGroupHeartbeat
+  EXPECT_TRUE(hear(frame).hang_up);
+
+  use_real_brokers();
+  EXPECT_EQ(asked<OpaqueFrame>(hear(frame)).frame, Bytes(frame.begin() + 4, frame.end()));
+  EXPECT_EQ(text_of(answer(OpaqueFrame{to_bytes("reply")}).outward).substr(4), "reply");
 }
 
 TEST_F(KafkaDoor, TranslatesForKafka37WhenNoReleaseIsNamed) {

@@ -7,6 +7,7 @@
 #include "models/protocol/group_membership.h"
 #include "models/protocol/init_producer_id.h"
 #include "models/protocol/produce.h"
+#include "models/protocol/share_group_messages.h"
 #include "models/protocol/transactions.h"
 
 namespace logquake::scenario {
@@ -36,6 +37,10 @@ Deadlines group_deadlines(const sim::Payload& request, Duration consumer_session
     return member_is_alive(
         beat->group_id, beat->member_id,
         rebalance > 0s ? std::min(rebalance, consumer_session) : consumer_session);
+  }
+  if (const auto* beat = request.as<kafka::ShareGroupHeartbeatRequest>()) {
+    if (beat->member_epoch < 0) return {{Change::end, "group " + beat->group_id, beat->member_id}};
+    return member_is_alive(beat->group_id, beat->member_id, consumer_session);
   }
   const auto* leave = request.as<kafka::LeaveGroupRequest>();
   if (leave == nullptr) return {};

@@ -30,13 +30,16 @@ namespace logquake::scenario {
 
 namespace ledger {
 class Readers;
-}
+class ShareReaders;
+}  // namespace ledger
 
 /// The world of the brokers, databases and workers, on which applications run.
 class ServersWorld : public CompositeWorld {
  public:
   /// Returns where applications register their consumers, or null if the world keeps no ledger.
   virtual ledger::Readers* readers() const { return nullptr; }
+  /// The ledger follows share groups on real brokers too.
+  virtual ledger::ShareReaders* share_readers() const { return nullptr; }
 };
 
 class Platform {
@@ -77,6 +80,7 @@ class Platform {
   bool is_at_rest() const;
   /// Where listeners and applications enter the ledger; null on a world that keeps none.
   ledger::Readers* readers() const { return servers_.readers(); }
+  ledger::ShareReaders* share_readers() const { return servers_.share_readers(); }
   bool has_had_faults() const { return !simulation.injector().struck().empty(); }
 
   sim::Simulation& simulation;

@@ -25,6 +25,13 @@ std::optional<Outcome> LeadsToCauses::at_readers(const Item& input, Column colum
     const auto outcome = reader.outcome(*input.fates, input.record, sources_.has_settled);
     if (outcome.column == column) return outcome.upstream();
   }
+  for (const auto* reader : sources_.readers.shares().of_topic(leads_.from.name)) {
+    const auto outcome = column == Column::duplicated
+                             ? reader->why_redelivered(input.fates->records(), input.record)
+                             : reader->outcome(*input.fates, input.record, sources_.has_settled);
+    if (outcome && outcome->column == column)
+      return outcome->allowed_by.empty() ? *outcome : outcome->upstream();
+  }
   return std::nullopt;
 }
 
@@ -32,6 +39,10 @@ bool LeadsToCauses::is_still_deliverable(const Item& input) const {
   if (input.fates == nullptr || (*input.fates)[input.record] != Fate::in_log) return false;
   if (at_readers(input, Column::pending)) return true;
   const auto& records = input.fates->records();
+  // A program that has fetched the record through a share group may have acknowledged it.
+  if (!sources_.readers.shares().of_topic(leads_.from.name).empty() &&
+      sources_.readers.other_commits().empty())
+    return false;
   const auto has_committed = [&](const auto& group) {
     const auto committed = group.second.find(records.id);
     return committed != group.second.end() && committed->second > records[input.record].offset;
@@ -111,6 +122,16 @@ Outcome LeadsToCauses::why_missing(const std::string& text, const Item& input,
   }
   if (auto unread = at_readers(input, Column::lost)) return *unread;
   const auto& records = input.fates->records();
+  for (const auto* reader : sources_.readers.shares().of_topic(leads_.from.name)) {
+    if (reader->options().is_workload || reader->seen_of(records, input.record).times == 0)
+      continue;
+    const auto& group = reader->options().group;
+    if (failure == nullptr)
+      return lost(Phrase("share group {} accepted them, and {}", group, missing.text()));
+    return lost_by({Phrase("share group {} accepted them although {}", group, failure->why),
+                    {failure->fact},
+                    causes::program_ignored_error});
+  }
   if (const auto cause = sources_.programs.why_unwritten(records, input.record, missing))
     return lost_by(*cause);
   for (const auto& [group, offsets] : sources_.readers.other_commits()) {

@@ -196,6 +196,7 @@ void Ledger::on_fact(const sim::TraceEvent& event) {
     return leads.names_topic(records.topic);
   };
   if (!followed_.empty() || connectors_.has_rows_in(records.topic) ||
+      !readers_.shares().of_topic(records.topic).empty() ||
       std::ranges::any_of(leads_to_, is_compared))
     return;
   const auto start = topics_.history().logs().partitions().at(records.name).lowest_start().value();
@@ -294,6 +295,7 @@ std::vector<report::Flow> Ledger::flows(bool has_settled) {
     auto flow = reader.flow(fates, has_settled, simulation_.now(), obstacle ? obstacle->why : "");
     all.push_back(std::move(flow));
   }
+  for (const auto& [key, reader] : readers_.shares().all()) all.push_back(reader.flow(fates));
   add(replicas_.flows(has_settled));
   auto produced = produce_flows(fates, absorbed);
   programs_.count_retries(produced, fates);

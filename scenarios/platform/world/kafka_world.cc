@@ -403,4 +403,6 @@ bool KafkaWorld::has_unused_writer() const {
 
 ledger::Readers* KafkaWorld::readers() const { return &ledger_->readers(); }
 
+ledger::ShareReaders* KafkaWorld::share_readers() const { return &ledger_->readers().shares(); }
+
 }  // namespace logquake::scenario

@@ -57,6 +57,7 @@ class KafkaWorld : public ServersWorld, public SteppedWorld {
   std::vector<Outage> outages(const std::vector<report::Timing>& timings) const override;
   std::vector<report::LinkStatus> links() const override;
   ledger::Readers* readers() const override;
+  ledger::ShareReaders* share_readers() const override;
   Sight sight() const override;
   void add_picture_sources(PictureSources& sources) const override;
   std::shared_ptr<const StepResult> begin_step(const ClientCall& step) override;

@@ -4,6 +4,7 @@
 
 #include "models/broker/group_facts.h"
 #include "models/broker/request_faults.h"
+#include "models/broker/share_facts.h"
 #include "models/client/facts.h"
 #include "models/client/member_facts.h"
 #include "models/protocol/wire/record_batch.h"
@@ -45,6 +46,9 @@ bool ObservedBrokers::can_see(const sim::TraceEvent& event) const {
          event.as<kafka::ProduceAcknowledged>() != nullptr ||
          event.as<kafka::ProduceRefused>() != nullptr ||
          event.as<kafka::RequestFailed>() != nullptr ||
+         event.as<kafka::ShareRecordsAcquired>() != nullptr ||
+         event.as<kafka::ShareSettlementBegan>() != nullptr ||
+         event.as<kafka::ShareRecordsSettled>() != nullptr ||
          event.as<kafka::OffsetDeleted>() != nullptr ||
          event.as<kafka::OffsetCommitted>() != nullptr;
 }

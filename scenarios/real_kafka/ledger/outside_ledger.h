@@ -24,6 +24,7 @@ class OutsideLedger {
                 const FinalState& end);
 
   void on_fact(const sim::TraceEvent& event);
+  ledger::ShareReaders& share_readers() { return ledger_.readers().shares(); }
   void start_load() {
     ledger_.start_load();
     connectors_.start_load();

@@ -6,7 +6,10 @@
 #include "models/broker/group_facts.h"
 #include "models/broker/replication_facts.h"
 #include "models/broker/server/error_responses.h"
+#include "models/broker/share_facts.h"
 #include "models/broker/storage_facts.h"
+#include "models/protocol/acknowledgements.h"
+#include "models/protocol/acquired_batches.h"
 #include "models/protocol/api_versions.h"
 #include "models/protocol/fetch.h"
 #include "models/protocol/group_deletion.h"
@@ -60,6 +63,8 @@ class BrokerPort : public Interpreter {
           note_fetch(*response->body.as<kafka::FetchResponse>(), passage);
       }
       passage.inward.emplace_back(response_to(request, frame));
+    } else if (request.body.as<kafka::OpaqueFrame>() != nullptr) {
+      answer(open, kafka::OpaqueFrame{{frame.begin() + length_bytes, frame.end()}}, passage);
     } else if (auto response = decode()) {
       note(request, response->body, passage);
       answer(open, std::move(response->body), passage);
@@ -133,13 +138,19 @@ class BrokerPort : public Interpreter {
                                   });
     }
     if (!open.is_withheld) {
-      const auto bytes = kafka::wire::encode_request(open.request);
+      const auto* opaque = request.body.as<kafka::OpaqueFrame>();
+      const auto bytes =
+          opaque != nullptr ? opaque->frame : kafka::wire::encode_request(open.request);
       if (!bytes) {
         passage.hang_up = bytes.error().message;
         return;
       }
       append_big_endian(passage.outward, bytes->size(), length_bytes);
       passage.tell(*bytes);
+      if (const auto* fetch = open.request.body.as<kafka::ShareFetchRequest>())
+        note_settlements(*fetch, passage);
+      if (const auto* alone = open.request.body.as<kafka::ShareAcknowledgeRequest>())
+        note_settlements(*alone, passage);
     }
     const auto* produce = request.body.as<kafka::ProduceRequest>();
     if (produce == nullptr || produce->acks != 0) {
@@ -176,14 +187,6 @@ class BrokerPort : public Interpreter {
       is_mute_ = is_mute_ || rule.drop != Drop::nothing;
       if (rule.drop == Drop::connection) passage.hang_up.emplace();
     }
-    // The wire adapter of a user's program passes on only the requests that the models have.
-    if (const auto* versions = body.as<kafka::ApiVersionsResponse>()) {
-      auto known = *versions;
-      std::erase_if(known.api_keys, [this](const auto& each) {
-        return !traffic_->release.handled_versions(each.api_key);
-      });
-      body = sim::Payload(std::move(known));
-    }
     if (!is_mute_)
       passage.inward.emplace_back(
           kafka::ResponseEnvelope{open.request.correlation_id, std::move(body)});
@@ -192,6 +195,11 @@ class BrokerPort : public Interpreter {
   void note(const kafka::RequestEnvelope& request, const sim::Payload& response, Passage& passage) {
     if (const auto* fetched = response.as<kafka::FetchResponse>()) {
       note_fetch(*fetched, passage);
+    } else if (const auto* shared = response.as<kafka::ShareFetchResponse>()) {
+      note_shares(*request.body.as<kafka::ShareFetchRequest>(), *shared, passage);
+    } else if (const auto* acknowledged = response.as<kafka::ShareAcknowledgeResponse>()) {
+      note_acknowledgements(*request.body.as<kafka::ShareAcknowledgeRequest>(), *acknowledged,
+                            passage);
     } else if (const auto* produced = response.as<kafka::ProduceResponse>()) {
       note_produce(*request.body.as<kafka::ProduceRequest>(), *produced, passage);
     } else if (const auto* committed = response.as<kafka::OffsetCommitResponse>()) {
@@ -267,6 +275,48 @@ class BrokerPort : public Interpreter {
         passage.state(kafka::HighWatermarkAdvanced{partition, id_, reached.first, reached.second,
                                                    reached.second});
       }
+    }
+  }
+
+  void note_shares(const kafka::ShareFetchRequest& request,
+                   const kafka::ShareFetchResponse& response, Passage& passage) {
+    note_acknowledgements(request, response, passage);
+    for (const auto& topic : response.responses) {
+      for (const auto& each : topic.partitions) {
+        const kafka::TopicPartition partition{traffic_->cluster->topic_with(topic.topic_id),
+                                              each.partition_index};
+        for (const auto& [batch, part] : acquired_batches(each)) {
+          note_batch(partition, batch.bytes, passage);
+          passage.state(kafka::ShareRecordsAcquired{
+              request.group_id.value_or(""), partition, id_, epoch_of(partition).value(),
+              request.member_id.value_or(""), part.first_offset, part.last_offset,
+              part.delivery_count, batch.header.partition_leader_epoch});
+        }
+      }
+    }
+  }
+
+  template <class Request>
+  void note_acknowledgements(const Request& request, const Request::Response& response,
+                             Passage& passage) const {
+    for (const auto& [id, index, first, last, type] :
+         confirmed_acknowledgements(request, response)) {
+      if (type == kafka::AcknowledgeType::renew) continue;
+      const kafka::TopicPartition partition{traffic_->cluster->topic_with(id), index};
+      passage.state(kafka::ShareRecordsSettled{
+          request.group_id.value_or(""), partition, id_, epoch_of(partition).value(), first, last,
+          kafka::settled_by::text_of(type), type != kafka::AcknowledgeType::release});
+    }
+  }
+
+  void note_settlements(const auto& request, Passage& passage) const {
+    for (const auto& [id, index, first, last, type] : acknowledgements_in(request.topics)) {
+      if (type == kafka::AcknowledgeType::accept || type == kafka::AcknowledgeType::reject)
+        passage.state(kafka::ShareSettlementBegan{request.group_id.value_or(""),
+                                                  {traffic_->cluster->topic_with(id), index},
+                                                  first,
+                                                  last,
+                                                  kafka::settled_by::text_of(type)});
     }
   }
 

@@ -100,6 +100,7 @@ class RealWorld : public ServersWorld {
 
   bool is_ready() const override { return !failure().empty() || is_complete(); }
   Phrase preparing() const override { return operator_->task; }
+  ledger::ShareReaders* share_readers() const override { return &ledger_->share_readers(); }
 
   std::vector<Pending> warm_up() override {
     return failure().empty() ? warm_up_.advance() : std::vector<Pending>();

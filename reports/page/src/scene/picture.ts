@@ -140,7 +140,7 @@ export function subjects_of({ cards, partitions, groups, quorums }: Picture): Su
     pipeline: of_cards.has("pipeline"),
     services: of_cards.has("services"),
     replication: partitions.size > 0,
-    groups: groups.size > 0,
+    groups: groups.size > 0 || of_cards.has("groups"),
     quorum: quorums.size > 0,
     znodes: of_cards.has("znodes"),
     stores: of_cards.has("stores") && !of_cards.has("pipeline") && !of_cards.has("services"),

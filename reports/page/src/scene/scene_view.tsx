@@ -15,10 +15,11 @@ function Drawing({ view, subject }: { view: View; subject?: Subject }) {
   if (!subject) return <p class="soft">{view.words.nothing}</p>;
   if (subject === "replication") return <ReplicationView view={view} />;
   if (subject === "quorum") return <QuorumView view={view} />;
-  if (subject === "groups") return <GroupsView view={view} />;
+  const beside: Partial<Record<Subject, Subject[]>> = { pipeline: ["stores"], services: ["groups", "stores"] };
   return (
     <>
-      <Cards view={view} subjects={subject === "pipeline" || subject === "services" ? [subject, "stores"] : [subject]} />
+      {subject === "groups" && view.picture.groups.size > 0 && <GroupsView view={view} />}
+      <Cards view={view} subjects={[subject, ...(beside[subject] ?? [])]} />
       {subject === "pipeline" && <p class="soft caption">{view.words.select_row}</p>}
     </>
   );
