@@ -30,6 +30,9 @@
 #include "models/protocol/partition_reassignments.h"
 #include "models/protocol/produce.h"
 #include "models/protocol/raft_voters.h"
+#include "models/protocol/share_fetch.h"
+#include "models/protocol/share_group_messages.h"
+#include "models/protocol/share_state_messages.h"
 #include "models/protocol/transaction_admin.h"
 #include "models/protocol/transactions.h"
 #include "sim/base/describe.h"
@@ -116,7 +119,19 @@ TEST(Messages, AreAllDescribed) {
                                      printed<ConsumerGroupDescribeRequest>(),
                                      printed<DescribeTopicPartitionsRequest>(),
                                      printed<AddRaftVoterRequest>(),
-                                     printed<RemoveRaftVoterRequest>()};
+                                     printed<RemoveRaftVoterRequest>(),
+                                     printed<ShareGroupHeartbeatRequest>(),
+                                     printed<ShareGroupDescribeRequest>(),
+                                     printed<ShareFetchRequest>(),
+                                     printed<ShareAcknowledgeRequest>(),
+                                     printed<ShareStateRequest<InitializeState>>(),
+                                     printed<ShareStateRequest<ReadState>>(),
+                                     printed<ShareStateRequest<WriteState>>(),
+                                     printed<ShareStateRequest<DeleteState>>(),
+                                     printed<ShareStateRequest<SummarizeState>>(),
+                                     printed<DescribeShareGroupOffsetsRequest>(),
+                                     printed<AlterShareGroupOffsetsRequest>(),
+                                     printed<DeleteShareGroupOffsetsRequest>()};
 
   EXPECT_EQ(all.size(), api_ranges.size());
 }

@@ -136,7 +136,7 @@ std::vector<ExcuseCase> kafka_cases() {
          "workload.1.properties/max.poll.records=500"}},
        run_with(
            {"workload.1.processing=10ms",
-            R"(fault=[{ at = "9s", invoke = { action = "fail-requests", argument = "WriteShareGroupState error=INVALID_REQUEST count=1" } }])"},
+            R"(fault=[{ at = "9s", invoke = { action = "fail-requests", argument = "WriteShareGroupState error=INVALID_REQUEST count=1 client=followers" } }])"},
            "share.lock-lost-in-rollback")},
       {"kafka.slow-transaction", {runs::slow_copier()}, run_with({}, "consumer.never-polls")},
       {"kafka.acks-1", {"kafka-acks-1"}, with<kafka::ProduceAcknowledged>([](auto& fact) {

@@ -14,7 +14,7 @@ TEST(KafkaFactKinds, AreAllThatItsModelsDeclare) {
       {"models/broker", "models/client", "models/connect", "models/database", "models/postgres",
        "models/groups", "models/kraft", "models/protocol", "models/tools", "models/zookeeper",
        "scenarios/common", "scenarios/connect", "scenarios/database", "scenarios/kafka",
-       "scenarios/platform"});
+       "scenarios/platform", "scenarios/share"});
   std::erase_if(declared, [](const std::string& kind) { return kind.starts_with("recipe."); });
 
   EXPECT_EQ(kafka_kit()->fact_kinds(), declared);

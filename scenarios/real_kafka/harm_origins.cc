@@ -11,7 +11,7 @@
 #include "reports/stored_names.h"
 #include "scenarios/connect/excuses.h"
 #include "scenarios/kafka/excuses.h"
-#include "scenarios/kafka/share_causes.h"
+#include "scenarios/kafka/share_excuses.h"
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 

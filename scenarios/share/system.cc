@@ -8,9 +8,8 @@
 #include "models/groups/share_defects.h"
 #include "scenarios/common/section.h"
 #include "scenarios/kafka/excuses.h"
-#include "scenarios/kafka/share_causes.h"
+#include "scenarios/kafka/share_excuses.h"
 #include "scenarios/share/checkers/share_records.h"
-#include "scenarios/share/excuses.h"
 #include "scenarios/share/views/share_monitor.h"
 #include "scenarios/share/workloads/share_member.h"
 #include "scenarios/share/world/share_world.h"
@@ -22,8 +21,6 @@ class SharePart : public Part {
  public:
   explicit SharePart(KafkaPlan& kafka) : kafka_(kafka) {}
 
-  Stage stage() const override { return workloads_.empty() ? Stage::servers : Stage::applications; }
-
   bool add_workload(const std::string& type, TableReader& parameters) override {
     if (type != "share") return false;
     workloads_.push_back(read_share_workload(parameters, kafka_.cluster, workloads_));
@@ -32,9 +29,11 @@ class SharePart : public Part {
     return true;
   }
 
-  bool add_checker(const std::string& /*name*/, TableReader& /*parameters*/,
-                   std::optional<CheckerFactory>& /*made*/) override {
-    return false;
+  bool add_checker(const std::string& name, TableReader& /*parameters*/,
+                   std::optional<CheckerFactory>& made) override {
+    if (name != "share-records") return false;
+    made = share_records_checker();
+    return true;
   }
 
   std::vector<CheckerFactory> checkers() const override {
@@ -92,9 +91,7 @@ Choice share_workload() {
             "the handler fails at the first delivery of one in so many records"},
            {"poison_every", "a whole number", "0",
             "the handler fails at every delivery of one in so many records"},
-           {"on_failure", "a word", "exit",
-            "exit closes the consumer and starts a new one, and ignore accepts the record; release "
-            "and reject need explicit acknowledgement"},
+           {"on_failure", "a word", "exit", "exit, ignore, release or reject"},
            {"commits_after_each_poll", "true or false", "false",
             "whether it calls commitSync() after the records of each poll"},
            {"stay", "a duration", "0s",

@@ -27,6 +27,9 @@
 #include "models/protocol/partition_reassignments.h"
 #include "models/protocol/produce.h"
 #include "models/protocol/raft_voters.h"
+#include "models/protocol/share_fetch.h"
+#include "models/protocol/share_group_messages.h"
+#include "models/protocol/share_state_messages.h"
 #include "models/protocol/transaction_admin.h"
 #include "models/protocol/transactions.h"
 #include "models/protocol/wire/frame.h"
@@ -37,6 +40,11 @@ namespace {
 template <class... Requests>
 std::map<ApiKey, sim::Payload> by_api(Requests... requests) {
   return {{Requests::api_key, sim::Payload(requests)}...};
+}
+
+template <class Operation>
+ShareStateRequest<Operation> state_request() {
+  return {"g", {{{}, {Operation{}}}}};
 }
 
 std::map<ApiKey, sim::Payload> one_of_each() {
@@ -67,7 +75,13 @@ std::map<ApiKey, sim::Payload> one_of_each() {
       ListTransactionsRequest{}, DescribeLogDirsRequest{},
       DescribeQuorumRequest{{{.topic_name = "t"}}}, DescribeTopicPartitionsRequest{},
       AddRaftVoterRequest{}, RemoveRaftVoterRequest{}, ConsumerGroupHeartbeatRequest{},
-      ConsumerGroupDescribeRequest{{"g"}});
+      ConsumerGroupDescribeRequest{{"g"}}, ShareGroupHeartbeatRequest{},
+      ShareGroupDescribeRequest{{"g"}}, ShareFetchRequest{.topics = {{{}, {{0}}, "t"}}},
+      ShareAcknowledgeRequest{.topics = {{{}, {{0}}, "t"}}},
+      DescribeShareGroupOffsetsRequest{{{"g"}}}, AlterShareGroupOffsetsRequest{"g", {{"t"}}},
+      DeleteShareGroupOffsetsRequest{"g", {{"t"}}}, state_request<InitializeState>(),
+      state_request<ReadState>(), state_request<WriteState>(), state_request<DeleteState>(),
+      state_request<SummarizeState>());
 }
 
 sim::Payload only_reads(const sim::Payload& request) {
@@ -76,6 +90,13 @@ sim::Payload only_reads(const sim::Payload& request) {
     return DescribeLogDirsResponse{.results = {{.log_dir = "d"}}};
   if (request.as<DescribeTopicPartitionsRequest>() != nullptr)
     return DescribeTopicPartitionsResponse{.topics = {{.name = "t"}}};
+  // These two only advance the epoch of their session.
+  if (const auto* fetch = request.as<ShareFetchRequest>();
+      fetch != nullptr && fetch->max_records == 0)
+    return ShareFetchResponse{};
+  if (const auto* rest = request.as<ShareAcknowledgeRequest>();
+      rest != nullptr && rest->topics.empty())
+    return ShareAcknowledgeResponse{};
   EXPECT_NE(request.as<OffsetFetchRequest>(), nullptr) << "a failed request was executed";
   return OffsetFetchResponse{.topics = {{"t", {{.partition_index = 0}}}}};
 }

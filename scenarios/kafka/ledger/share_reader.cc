@@ -4,7 +4,7 @@
 #include <limits>
 
 #include "scenarios/kafka/excuses.h"
-#include "scenarios/kafka/share_causes.h"
+#include "scenarios/kafka/share_excuses.h"
 
 namespace logquake::scenario::ledger {
 namespace {

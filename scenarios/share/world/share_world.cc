@@ -9,8 +9,8 @@
 #include "models/protocol/group_membership.h"
 #include "models/protocol/internal_topics.h"
 #include "scenarios/kafka/ledger/share_readers.h"
+#include "scenarios/kafka/share_excuses.h"
 #include "scenarios/share/checkers/share_records.h"
-#include "scenarios/share/excuses.h"
 #include "scenarios/share/views/share_picture.h"
 #include "scenarios/share/workloads/share_member.h"
 

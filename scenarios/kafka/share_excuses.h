@@ -1,9 +1,24 @@
-// Why a share group loses a record, or processes it twice. See docs/share-groups.md.
+// Why a share group loses a record, processes it twice or falls behind. See docs/share-groups.md.
 #pragma once
 
 #include <array>
 
 #include "scenarios/common/cause.h"
+
+namespace logquake::scenario::excuses {
+
+inline constexpr Excuse slow_share_poll{
+    .name = "share.slow-poll",
+    .clause = "K-SHR-3",
+    .allowed_by = "share.record.lock.duration.ms",
+    .when =
+        "locks still expired long after the last fault, because a poll took longer than they last",
+    .covers = "the records that wait for that share group",
+    .harms = {report::Harm::outage}};
+
+inline constexpr std::array of_share_groups{&slow_share_poll};
+
+}  // namespace logquake::scenario::excuses
 
 namespace logquake::scenario::causes {
 
