@@ -17,8 +17,8 @@ class ShareRecordsChecker : public SelectiveChecker {
     event.subscribe_to<kafka::SharePartitionLoaded, kafka::ShareRecordsAcquired,
                        kafka::ShareRecordsSettled, kafka::ShareStartMoved,
                        kafka::ShareStateChanged>();
-    link_.on_fact(event);
     if (const auto* loaded = event.as<kafka::SharePartitionLoaded>()) {
+      link_.on_fact(event);  // The world has shared it by now.
       leaders_[{loaded->broker, loaded->group, loaded->partition}] = {loaded->load};
     } else if (const auto* acquired = event.as<kafka::ShareRecordsAcquired>()) {
       if (auto* leader = leader_of(*acquired)) acquire(*leader, *acquired, event.id, findings);
