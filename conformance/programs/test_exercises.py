@@ -28,8 +28,10 @@ def harms(folder: pathlib.Path) -> set[str]:
 
 
 @pytest.mark.parametrize("name, harm", [
-    (STOCK, "duplicated: table shop.stock"), (ORDER, "lost: topic orders"), (DUAL_WRITE, "half done: topic orders"),
-    (RETRY, "duplicated: table shop.payments"), (RACE, "race: table shop.concerts"), (FAILOVER, "lost: topic orders")])
+    (STOCK, "duplicated: table shop.stock"), (RACE, "race: table shop.concerts"),
+    *(pytest.param(*each, marks=pytest.mark.release) for each in [
+        (ORDER, "lost: topic orders"), (DUAL_WRITE, "half done: topic orders"),
+        (RETRY, "duplicated: table shop.payments"), (FAILOVER, "lost: topic orders")])])
 def test_it_fails_as_given_and_passes_with_its_solution(cli: Cli, tmp_path: pathlib.Path, name: str, harm: str) -> None:
     folder = start(cli, tmp_path, name)
     cli("lesson", name, "--solution", code=1)

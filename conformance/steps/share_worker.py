@@ -16,8 +16,8 @@ producer = Producer({**SERVERS, "enable.idempotence": True, "delivery.timeout.ms
 consumer = ShareConsumer({**SERVERS, "group.id": "workers", "share.acknowledgement.mode": "explicit", "max.poll.records": 5})
 
 
-def copy(value):
-    errors = []
+def copy(value: bytes) -> None:
+    errors: list[object] = []
     while None not in errors:
         producer.produce("results", value, on_delivery=lambda error, _: errors.append(error))
         producer.flush()

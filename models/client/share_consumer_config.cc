@@ -33,7 +33,7 @@ constexpr SettingRow share_consumer_rows[] = {
 SettingsReport check_share_consumer_settings(PropertiesText text, const Config& given) {
   PropertiesText own;
   for (auto& entry : std::exchange(text.entries, {})) {
-    const bool is_own = std::ranges::contains(share_consumer_rows, entry.key, &SettingRow::name);
+    const bool is_own = std::ranges::count(share_consumer_rows, entry.key, &SettingRow::name) > 0;
     (is_own ? own : text).entries.push_back(std::move(entry));
   }
   auto report = check_consumer_settings(text, given);

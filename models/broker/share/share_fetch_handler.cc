@@ -41,7 +41,7 @@ void ShareFetchHandler::add(Response& response, const TopicIdPartition& id, Resu
     result.current_leader = {partition.leader, partition.leader_epoch};
     if (const auto leader = metadata.brokers().find(partition.leader);
         leader != metadata.brokers().end() &&
-        !std::ranges::contains(response.node_endpoints, leader->first, &NodeEndpoint::node_id))
+        std::ranges::count(response.node_endpoints, leader->first, &NodeEndpoint::node_id) == 0)
       response.node_endpoints.push_back({leader->first, leader->second.host, leader->second.port});
   }
   if (response.responses.empty() || response.responses.back().topic_id != id.topic)

@@ -42,7 +42,7 @@ ShareWorkload read_share_workload(TableReader& table, const ClusterSettings& clu
       with_defaults({{"group.id", group}}, java_client(cluster.release).consumer_defaults));
   if (const auto parsed = kafka::parse_share_consumer_config(workload.settings))
     workload.consumer = *parsed;
-  if (std::ranges::contains(earlier, workload.group(), &ShareWorkload::group))
+  if (std::ranges::count(earlier, workload.group(), &ShareWorkload::group) > 0)
     table.fail("group",
                Phrase("another workload has the share group {}; raise its `members` instead",
                       workload.group()));

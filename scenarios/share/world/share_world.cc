@@ -13,6 +13,7 @@
 #include "scenarios/share/checkers/share_records.h"
 #include "scenarios/share/views/share_picture.h"
 #include "scenarios/share/workloads/share_member.h"
+#include "sim/base/contains.h"
 
 namespace logquake::scenario {
 namespace {
@@ -190,7 +191,7 @@ class ShareWorld : public World {
     const auto& topics = readers->topics();
     for (const auto& workload : workloads_) {
       for (const auto& records : topics.partitions()) {
-        if (records.is_deleted || !std::ranges::contains(workload.topics, records.topic)) continue;
+        if (records.is_deleted || !contains(workload.topics, records.topic)) continue;
         const auto& reader = readers->all().at({workload.group(), records.topic});
         const auto start = reader.start_offset(records);
         if (!has_records_from(records, start, topics.brokers().sees_inside())) continue;
