@@ -82,6 +82,7 @@ void ShareReader::acquire(const PartitionRecords& records, const kafka::ShareRec
       mark.repeat->fact = id;
     }
     mark.count = fact.delivery_count;
+    if (mark.count >= fact.delivery_limit) mark.has_reached_limit = true;
     // From outside, this delivery is all that shows that a settlement was not stored.
     if (!sees_inside() && !mark.is_final) mark.proposed.clear();
     mark.is_final = false;
@@ -240,7 +241,7 @@ Outcome ShareReader::why_unprocessed(const RecordFates& fates, RecordNumber numb
   };
   const auto settlement = final_settlement(records, number);
   if (settled_by::is_release(settlement))
-    return lost(causes::share_delivery_limit,
+    return lost(mark.has_reached_limit ? causes::share_delivery_limit : causes::none,
                 Phrase("they were archived unprocessed after {} deliveries", mark.count));
   if (settlement == settled_by::reject)
     return lost(causes::share_rejected, Phrase("the application rejected them"));

@@ -70,8 +70,10 @@ class ShareReader : public ReaderView {
   struct Mark {
     int times = 0;           // that it was processed
     std::int32_t count = 0;  // of its last delivery
-    Load load{};             // of that delivery, or of its final settlement
-    sim::EventId fact{};     // likewise
+    /// A delivery was the last that its leader allowed. A real leader reports no limit, so any is.
+    bool has_reached_limit = false;
+    Load load{};          // of that delivery, or of its final settlement
+    sim::EventId fact{};  // likewise
     Instant at{};
     std::string ended_by{};  // a value of kafka::settled_by; empty while it is held
     bool is_final = false;
