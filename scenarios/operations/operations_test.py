@@ -19,6 +19,10 @@ EXEMPTIONS = {
     "only Kafka Streams has its own assignor; streams-swarm runs it": "Consumer::assign_by",
     "they only read a field":
         "Consumer::assignment Consumer::subscription Consumer::current_lag Consumer::group_metadata",
+    "every run of share-swarm begins with it": "Admin::alter_group_configs",
+    "only Kafka's own tools administer share groups; conformance/programs runs them":
+        "ShareGroupDescribe DescribeShareGroupOffsets AlterShareGroupOffsets DeleteShareGroupOffsets "
+        "DeleteShareGroupState ReadShareGroupStateSummary",
 }
 
 # By the name of the parsed statement. A kind without a pattern counts as never drawn.
@@ -97,7 +101,11 @@ class Swarms(unittest.TestCase):
         self.fail(f"{swarm} never executes: {', '.join(missing)}")
 
     def test_call_every_client_method_and_broker_api(self) -> None:
-        self.expect_all("client-operations-swarm", kafka_operations)
+        def operations(of_shares: bool) -> dict[str, str]:
+            return {name: pattern for name, pattern in kafka_operations().items() if ("Share" in name) == of_shares}
+
+        self.expect_all("client-operations-swarm", lambda: operations(False))
+        self.expect_all("share-swarm", lambda: operations(True))
 
     def test_call_every_rest_route(self) -> None:
         self.expect_all("connect-operations-swarm", rest_operations)
