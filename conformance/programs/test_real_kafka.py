@@ -150,6 +150,8 @@ def test_kafkas_tools_use_a_served_share_group(cli: Cli, cache: pathlib.Path, tm
         tool(groups, "--reset-offsets --group workers --topic jobs --to-earliest --execute")
         assert tool("consumer.ConsoleShareConsumer", "--topic jobs --group workers --max-messages 2") == ["a", "b"]
         assert tool(groups, "--list --state")[2:] == ["workers", "Empty"]
+        assert tool(groups, "--describe --group workers")[-1] == "0"  # the lag
+        assert tool(groups, "--delete-offsets --group workers --topic jobs")[-1] == "Successful"
         tool(groups, "--delete --group workers")
         assert tool(groups, "--list") == []
 
