@@ -21,6 +21,8 @@ class SharePart : public Part {
  public:
   explicit SharePart(KafkaPlan& kafka) : kafka_(kafka) {}
 
+  Stage stage() const override { return workloads_.empty() ? Stage::servers : Stage::applications; }
+
   bool add_workload(const std::string& type, TableReader& parameters) override {
     if (type != "share") return false;
     workloads_.push_back(read_share_workload(parameters, kafka_.cluster, workloads_));

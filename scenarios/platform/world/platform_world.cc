@@ -125,7 +125,8 @@ class PlatformWorld : public CompositeWorld {
 }  // namespace
 
 std::unique_ptr<World> platform_world(sim::Simulation& simulation, const SharedSetup& setup) {
-  if (setup.parts.back()->stage() == Part::Stage::servers) return servers_world(simulation, setup);
+  const auto is_server = [](const auto& part) { return part->stage() == Part::Stage::servers; };
+  if (std::ranges::all_of(setup.parts, is_server)) return servers_world(simulation, setup);
   return std::make_unique<PlatformWorld>(simulation, setup);
 }
 
