@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <fstream>
 #include <ranges>
+#include <set>
 
 #include "reports/plain_text.h"
 #include "sim/base/format.h"
@@ -46,10 +47,13 @@ void HandlerLog::on_event(const sim::TraceEvent& event) {
 
 std::vector<std::string> HandlerLog::lines_before(sim::EventId event,
                                                   const std::string& node) const {
-  constexpr std::size_t most = 3;
+  // Each line stands once, so that a loop over the records does not hide a commit before it.
+  constexpr std::size_t most = 7;
+  std::set<std::pair<std::string_view, std::int64_t>> shown;
   std::vector<std::string> lines;
   for (const auto& each : source_lines_ | std::views::reverse) {
-    if (each.id > event || each.node != node) continue;
+    if (each.id > event || each.node != node || !shown.emplace(each.text, each.line).second)
+      continue;
     lines.insert(lines.begin(),
                  timed_line(each.at, format("{}: {}", node, quoted_source(each.text, each.line))));
     if (lines.size() == most) break;
