@@ -248,6 +248,41 @@ TEST(Outages, LeaveOutTheDeletionOfAnotherTopic) {
   EXPECT_FALSE(has(headline_of(Played(history_of_capture("spare"))), "history"));
 }
 
+/// The only replica of the producer's partition never returns.
+std::string with_its_replica_gone(std::string_view settle) {
+  return format(R"(
+length = "10s"
+settle = "{}"
+healing.gone = ["broker-2"]
+[cluster]
+separate_controllers = true
+[[topic]]
+name = "orders"
+replicas = 1
+partitions = 3
+[[workload]]
+type = "produce"
+topic = "orders"
+key = "{{n}}"
+every = "100ms"
+[[fault]]
+at = "5s"
+process_crash.node = "broker-2"
+)",
+                settle);
+}
+
+TEST(GoneNodes, KeepAProducerWaitingForItsDeliveryTimeoutWithoutAViolation) {
+  const Played waiting(with_its_replica_gone("60s"));
+  EXPECT_TRUE(waiting.report.violations.empty()) << waiting.trouble();
+  EXPECT_EQ(Played(with_its_replica_gone("200s")).trouble(), "");
+}
+
+TEST(GoneNodes, DoNotExcuseAProducerThatWaitsBeyondItsDeliveryTimeout) {
+  const Played stuck(with_its_replica_gone("200s"), {.defects = {"producer.never-sends"}});
+  EXPECT_PRED2(has, stuck.trouble(), "producer");
+}
+
 TEST(GoneNodes, AreNotWaitedFor) {
   const Played run("length = \"5s\"\nhealing.gone = [\"producer-1\"]\n" + one_broker +
                    twenty_orders + "[[fault]]\nat = \"2s\"\nprocess_crash.node = \"producer-1\"\n");

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 #include <map>
+#include <span>
 #include <utility>
 
 #include "harness/scenario/grants.h"
@@ -245,23 +246,29 @@ class DeadEnds : PlatformAtEnd {
     }
   }
 
-  // Those that were told not to give up, on a partition that never takes a record again. One that
-  // waits for anything else leaves the line standing.
+  // A producer waits for a partition that never takes a record again until its delivery timeout.
+  // One that waits for anything else, or for longer, leaves the line standing.
   void of_producers() {
     const Reason* reason = nullptr;
+    bool gives_up_soon = false;
     std::vector<std::string> scopes;
     for (std::size_t each = 0; each < producers.size(); ++each) {
       if (producers[each]->is_finished) continue;
       const auto& workload = plan.produce.at(each);
       const auto closed = closed_.find(workload.topic);
       const auto config = kafka::parse_producer_config(workload.config);
-      if (closed == closed_.end() || !config ||
-          config->delivery_timeout <= kafka::ProducerConfig{}.delivery_timeout)
-        return;
+      if (closed == closed_.end() || !config) return;
+      if (config->delivery_timeout <= kafka::ProducerConfig{}.delivery_timeout) {
+        if (since_healing > config->delivery_timeout) return;
+        gives_up_soon = true;
+      }
       reason = &closed->second;
       scopes.push_back(report::topic_scope(workload.topic));
     }
-    if (reason != nullptr) explain(pending_producers, {}, *reason, scopes);
+    if (reason == nullptr) return;
+    const auto first = found_.size();
+    explain(pending_producers, {}, *reason, scopes);
+    for (auto& each : std::span(found_).subspan(first)) each.is_only_late = gives_up_soon;
   }
 
   // Rows that wait for a partition whose followers have stopped for good.

@@ -39,6 +39,7 @@ struct PlatformAtEnd {
   const std::set<kafka::BrokerId>& gone;  // never to come back
   std::vector<std::shared_ptr<const CapturedChanges>> captures{};
   std::vector<Pending> pending{};  // with kind and subject
+  Duration since_healing{};
 };
 
 /// What of `platform.pending` never ends. A dead end without a pending line says that a partition
