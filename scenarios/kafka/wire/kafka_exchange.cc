@@ -68,6 +68,8 @@ KafkaExchange versions(const ApiVersionsRequest& request, const Release& release
       if (adapter_api(api.key) != nullptr)
         response.api_keys.push_back({api.key, api.oldest, api.newest});
     }
+    if (release.features.share_groups && !release.has_further_apis)
+      response.api_keys.push_back({scenario::streams_group_heartbeat, 0, 0});
     std::ranges::sort(response.api_keys, {}, &ApiVersionRange::api_key);
   });
 }

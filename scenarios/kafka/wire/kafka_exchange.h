@@ -13,6 +13,10 @@
 
 namespace logquake::scenario {
 
+/// The models lack streams groups (KIP-1071). The adapter offers this request as a real broker does,
+/// so that a run whose client needs it ends as `unknown` and says why.
+inline constexpr kafka::ApiKey streams_group_heartbeat{88};
+
 struct KafkaExchange {
   std::vector<sim::Payload> questions{};  // bodies, of the request's key
   /// Of as many answers. Null where none comes: a Produce with acks=0.

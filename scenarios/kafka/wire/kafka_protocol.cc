@@ -181,6 +181,11 @@ class KafkaInterpreter : public Interpreter {
     const auto key = static_cast<kafka::ApiKey>(header.int16());
     const auto version = header.int16();
     const kafka::CorrelationId correlation(header.int32());
+    if (header.ok() && key == streams_group_heartbeat && !release_.has_further_apis)
+      return kafka::Error{
+          kafka::ErrorCode::unsupported_version,
+          "streams groups (KIP-1071) are not modelled; use runtime = \"real\" under "
+          "[cluster], or group.protocol=classic"};
     if (!header.ok() || !release_.has_further_apis || release_.api(key) != nullptr)
       return kafka::wire::decode_request(frame);
     return kafka::RequestEnvelope{key, correlation, client_,

@@ -111,7 +111,7 @@ TEST_F(KafkaDoor, RefusesWhatItsReleaseDoesNotHave) {
 TEST_F(KafkaDoor, PassesAnUnknownRequestOnlyToRealBrokers) {
   auto frame = frame_of(HeartbeatRequest{}, 0);
   frame[5] = std::byte{88};  // StreamsGroupHeartbeat
-  EXPECT_TRUE(hear(frame).hang_up);
+  EXPECT_TRUE(hear(frame).hang_up.value().starts_with("streams groups (KIP-1071)"));
 
   use_real_brokers();
   EXPECT_EQ(asked<OpaqueFrame>(hear(frame)).frame, Bytes(frame.begin() + 4, frame.end()));
