@@ -55,8 +55,9 @@ std::string ControllerElected::state() const {
 }
 
 std::string ControllerResigned::sentence() const {
-  return format("{} {} resigns as the controller of epoch {}: {}",
-                broker > before_controller_ids ? "node" : "broker", broker, epoch, why);
+  // A separate controller's id is not the number in its node's name.
+  return format("{}resigns as the controller of epoch {}: {}",
+                broker > before_controller_ids ? "" : format("broker {} ", broker), epoch, why);
 }
 std::string ControllerResigned::subject() const { return of_broker(broker); }
 std::string ControllerResigned::state() const { return "no longer controller"; }

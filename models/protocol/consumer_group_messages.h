@@ -111,7 +111,9 @@ struct DescribedConsumer {
   }
 };
 
-struct DescribedConsumerGroup {
+/// Consumer groups and share groups are described alike, apart from their members.
+template <class Member>
+struct DescribedGroupOf {
   ErrorCode error_code{};
   std::optional<std::string> error_message{};
   std::string group_id{};
@@ -119,12 +121,13 @@ struct DescribedConsumerGroup {
   std::int32_t group_epoch = 0;
   std::int32_t assignment_epoch = 0;
   std::string assignor_name{};
-  std::vector<DescribedConsumer> members{};
+  std::vector<Member> members{};
   std::int32_t authorized_operations = no_authorized_operations;
-  bool operator==(const DescribedConsumerGroup&) const = default;
+  bool operator==(const DescribedGroupOf&) const = default;
   LOGQUAKE_FIELDS(error_code, error_message, group_id, group_state, group_epoch, assignment_epoch,
                   assignor_name, members, authorized_operations);
 };
+using DescribedConsumerGroup = DescribedGroupOf<DescribedConsumer>;
 
 struct ConsumerGroupDescribeResponse {
   std::int32_t throttle_time_ms = 0;

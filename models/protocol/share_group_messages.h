@@ -48,20 +48,7 @@ struct DescribedShareMember {
                   assignment);
 };
 
-struct DescribedShareGroup {
-  ErrorCode error_code{};
-  std::optional<std::string> error_message{};
-  std::string group_id{};
-  std::string group_state{};
-  std::int32_t group_epoch = 0;
-  std::int32_t assignment_epoch = 0;
-  std::string assignor_name{};
-  std::vector<DescribedShareMember> members{};
-  std::int32_t authorized_operations = no_authorized_operations;
-  bool operator==(const DescribedShareGroup&) const = default;
-  LOGQUAKE_FIELDS(error_code, error_message, group_id, group_state, group_epoch, assignment_epoch,
-                  assignor_name, members, authorized_operations);
-};
+using DescribedShareGroup = DescribedGroupOf<DescribedShareMember>;
 
 struct ShareGroupDescribeResponse {
   std::int32_t throttle_time_ms = 0;

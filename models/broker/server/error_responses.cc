@@ -1,39 +1,10 @@
 #include "models/broker/server/error_responses.h"
 
-#include <optional>
-#include <string>
 #include <type_traits>
 #include <utility>
 #include <vector>
 
-#include "models/protocol/admin.h"
-#include "models/protocol/alter_configs.h"
-#include "models/protocol/api_versions.h"
-#include "models/protocol/consumer_group_messages.h"
-#include "models/protocol/create_partitions.h"
-#include "models/protocol/delete_records.h"
-#include "models/protocol/describe_cluster.h"
-#include "models/protocol/describe_log_dirs.h"
-#include "models/protocol/describe_quorum.h"
-#include "models/protocol/describe_topic_partitions.h"
-#include "models/protocol/elect_leaders.h"
-#include "models/protocol/fetch.h"
-#include "models/protocol/group_admin.h"
-#include "models/protocol/group_deletion.h"
-#include "models/protocol/group_membership.h"
-#include "models/protocol/group_offsets.h"
-#include "models/protocol/init_producer_id.h"
-#include "models/protocol/list_offsets.h"
-#include "models/protocol/metadata.h"
-#include "models/protocol/offset_for_leader_epoch.h"
-#include "models/protocol/partition_reassignments.h"
-#include "models/protocol/produce.h"
-#include "models/protocol/raft_voters.h"
-#include "models/protocol/share_fetch.h"
-#include "models/protocol/share_group_messages.h"
-#include "models/protocol/share_state_messages.h"
-#include "models/protocol/transaction_admin.h"
-#include "models/protocol/transactions.h"
+#include "models/broker/server/request_entries.h"
 
 namespace logquake::kafka {
 namespace injected {
@@ -44,96 +15,13 @@ EntryFilter filter_of(const RequestFault& fault) {
   return [&fault](std::string_view name) { return name == fault.topic; };
 }
 
-/// Whether the filter selects an entry of a request or response.
-template <class Entry>
-bool is_about(const Entry& entry, const EntryFilter& selects) {
-  if (!selects) return true;
-  if constexpr (requires { entry.resource_name; }) {
-    return selects(entry.resource_type == ConfigResourceType::topic ? entry.resource_name : "");
-  } else if constexpr (requires { entry.topic; }) {
-    return selects(entry.topic);
-  } else if constexpr (requires { entry.topic_name; }) {
-    return selects(entry.topic_name);
-  } else if constexpr (requires { entry.name; }) {
-    return selects(entry.name);
-  } else {
-    return selects(entry);
-  }
-}
-
-template <class Entry>
-std::vector<Entry>* list_in(std::vector<Entry>& list) {
-  return &list;
-}
-template <class Entry>
-std::vector<Entry>* list_in(std::optional<std::vector<Entry>>& list) {
-  return list ? &*list : nullptr;
-}
-
-/// The request's list of topics, resources, groups or ids. Null if it is about all, or has no list.
-template <class Request>
-auto* entries_of(Request& request) {
-  if constexpr (requires { request.topic_data; }) {
-    return &request.topic_data;
-  } else if constexpr (requires { request.topic_names; }) {
-    return &request.topic_names;
-  } else if constexpr (requires { request.resources; }) {
-    return &request.resources;
-  } else if constexpr (std::is_same_v<Request, DescribeGroupsRequest>) {
-    return &request.groups;
-  } else if constexpr (requires { request.groups_names; }) {
-    return &request.groups_names;
-  } else if constexpr (requires { request.group_ids; }) {
-    return &request.group_ids;
-  } else if constexpr (requires { request.transactional_ids; }) {
-    return &request.transactional_ids;
-  } else if constexpr (std::is_same_v<Request, DescribeTopicPartitionsRequest> ||
-                       std::is_same_v<Request, AddPartitionsToTxnRequest>) {
-    return request.topics.empty() ? nullptr : &request.topics;
-  } else if constexpr (std::is_same_v<Request, ElectLeadersRequest>) {
-    return list_in(request.topic_partitions);
-  } else if constexpr (requires { request.topics; }) {
-    return list_in(request.topics);
-  } else {
-    return static_cast<std::vector<std::string>*>(nullptr);
-  }
-}
-
-template <class... Requests, class Visitor>
-void visit_one_of(const sim::Payload& body, const Visitor& visit) {
-  ((body.as<Requests>() != nullptr ? visit(*body.as<Requests>()) : void()), ...);
-}
-
-template <class Visitor>
-void visit_request(const sim::Payload& body, const Visitor& visit) {
-  visit_one_of<
-      ProduceRequest, FetchRequest, ListOffsetsRequest, MetadataRequest, OffsetCommitRequest,
-      OffsetFetchRequest, FindCoordinatorRequest, JoinGroupRequest, HeartbeatRequest,
-      LeaveGroupRequest, SyncGroupRequest, DescribeGroupsRequest, ListGroupsRequest,
-      ApiVersionsRequest, CreateTopicsRequest, DeleteTopicsRequest, DeleteRecordsRequest,
-      InitProducerIdRequest, OffsetForLeaderEpochRequest, DescribeConfigsRequest,
-      AlterConfigsRequest, CreatePartitionsRequest, DeleteGroupsRequest, ElectLeadersRequest,
-      IncrementalAlterConfigsRequest, AlterPartitionReassignmentsRequest,
-      ListPartitionReassignmentsRequest, OffsetDeleteRequest, DescribeClusterRequest,
-      AddPartitionsToTxnRequest, AddOffsetsToTxnRequest, EndTxnRequest, WriteTxnMarkersRequest,
-      TxnOffsetCommitRequest, DescribeProducersRequest, DescribeTransactionsRequest,
-      ListTransactionsRequest, DescribeLogDirsRequest, DescribeQuorumRequest, AddRaftVoterRequest,
-      RemoveRaftVoterRequest, DescribeTopicPartitionsRequest, ConsumerGroupHeartbeatRequest,
-      ConsumerGroupDescribeRequest, ShareGroupHeartbeatRequest, ShareGroupDescribeRequest,
-      ShareFetchRequest, ShareAcknowledgeRequest, DescribeShareGroupOffsetsRequest,
-      AlterShareGroupOffsetsRequest, DeleteShareGroupOffsetsRequest,
-      ShareStateRequest<InitializeState>, ShareStateRequest<ReadState>,
-      ShareStateRequest<WriteState>, ShareStateRequest<DeleteState>,
-      ShareStateRequest<SummarizeState>>(body, visit);
-}
-
 class Failure {
  public:
   Failure(std::int16_t version, ErrorCode error, const EntryFilter& fails,
           const ExecuteRequest& execute)
       : version_(version), error_(error), fails_(fails), execute_(execute) {}
 
-  /// Requests about configurations, and all whose response has one error for the whole.
+  /// Requests about configurations, those that describe groups, and all whose response has one error for the whole.
   template <class Request>
   typename Request::Response of(const Request& request) const {
     if constexpr (requires { request.resources; }) {
@@ -145,6 +33,10 @@ class Failure {
           response.responses.push_back({error_, {}, each.resource_type, each.resource_name});
         }
       }
+      return response;
+    } else if constexpr (requires { request.group_ids; }) {
+      auto [failed, response] = split(request);
+      for (const auto& group : failed) response.groups.push_back({error_, {}, group});
       return response;
     } else {
       return {.error_code = error_};
@@ -280,18 +172,6 @@ class Failure {
 
   JoinGroupResponse of(const JoinGroupRequest& request) const {
     return {.error_code = error_, .protocol_name = "", .member_id = request.member_id};
-  }
-
-  ConsumerGroupDescribeResponse of(const ConsumerGroupDescribeRequest& request) const {
-    auto [failed, response] = split(request);
-    for (const auto& group : failed) response.groups.push_back({error_, {}, group});
-    return response;
-  }
-
-  ShareGroupDescribeResponse of(const ShareGroupDescribeRequest& request) const {
-    auto [failed, response] = split(request);
-    for (const auto& group : failed) response.groups.push_back({error_, {}, group});
-    return response;
   }
 
   DescribeShareGroupOffsetsResponse of(const DescribeShareGroupOffsetsRequest& request) const {
