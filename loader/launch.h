@@ -35,7 +35,7 @@ struct CopyDescriptors {
 };
 
 /// As sim::PowerFate.
-enum class PowerLossFate { drawn, kept, lost, torn, suffix };
+enum class PowerLossFate { drawn, kept, lost, torn, suffix, zeroed };
 
 enum class Support { complete, no_seccomp = 10, no_tsc_trap };
 

@@ -29,6 +29,7 @@ enum class FrameKind : std::int32_t {
   disk_write,       // may the file that the bytes name be written? `write_result` answers at once
   files_lost,       // the bytes say what a power loss took from the volumes
   outside_volumes,  // the bytes name a written file that a restart resets
+  renamed_unsynced,  // the bytes name a file of a volume that got that name before it was synced
 
   // From the simulator. A turn ends with `go`.
   connected = 101,  // connection `id`
@@ -51,7 +52,7 @@ enum class FrameKind : std::int32_t {
   checkpoint,  // as `serve_copies`, but a copy goes on exactly as the original would
 };
 
-inline constexpr auto last_loader_frame = FrameKind::outside_volumes;
+inline constexpr auto last_loader_frame = FrameKind::renamed_unsynced;
 
 enum class SyncOutcome { durable, failed, page_lost, page_misdirected };
 

@@ -55,6 +55,8 @@ std::string action_text(const ProgramFrame& frame, const ProgramFrame& other,
     case Kind::disk_write:
     case Kind::outside_volumes:
       return "writes " + report::readable(secrets.hide(frame.bytes));
+    case Kind::renamed_unsynced:
+      return "renames a file to " + report::readable(secrets.hide(frame.bytes));
     case Kind::files_lost:
       return "has lost changes to " + report::readable(secrets.hide(frame.bytes));
     case Kind::listen:

@@ -166,8 +166,8 @@ class Triggers {
 // ---- parameters ----
 
 // From the gentlest; what is drawn explains nothing.
-constexpr std::array fates{sim::PowerFate::kept, sim::PowerFate::lost, sim::PowerFate::suffix,
-                           sim::PowerFate::torn, sim::PowerFate::drawn};
+constexpr std::array fates{sim::PowerFate::kept, sim::PowerFate::lost,   sim::PowerFate::suffix,
+                           sim::PowerFate::torn, sim::PowerFate::zeroed, sim::PowerFate::drawn};
 
 /// Visits a fault's fields and makes a gentler fault for each way to make one of them gentler.
 class Gentler {

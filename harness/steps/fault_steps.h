@@ -108,7 +108,7 @@ class FaultSteps : public ClientSteps {
   StepResult kill(const std::string& node) {
     return step(StepWords("kill").add("", node).line());
   }
-  /// Stops one or several nodes at once; peers time out. The `fate` of unsynced pages is `kept`, `lost`, `torn`, `suffix` (lost from some page on) or `drawn` (random).
+  /// Stops one or several nodes at once; peers time out. The `fate` of unsynced pages is `kept`, `lost`, `torn`, `suffix` (lost from some page on), `zeroed` (the files keep their sizes) or `drawn` (random).
   StepResult power_off(const std::string& node, const PowerOffOptions& options = {}) {
     return step(StepWords("power-off").add("", node).add("nodes", options.nodes).add("fate", options.fate).line());
   }
@@ -124,7 +124,7 @@ class FaultSteps : public ClientSteps {
   StepResult process_crash(const std::string& node) {
     return step(StepWords("process-crash").add("", node).line());
   }
-  /// Stops one or several nodes at once; peers time out. The `fate` of unsynced pages is `kept`, `lost`, `torn`, `suffix` (lost from some page on) or `drawn` (random).
+  /// Stops one or several nodes at once; peers time out. The `fate` of unsynced pages is `kept`, `lost`, `torn`, `suffix` (lost from some page on), `zeroed` (the files keep their sizes) or `drawn` (random).
   StepResult power_loss(const std::string& node, const PowerLossOptions& options = {}) {
     return step(StepWords("power-loss").add("", node).add("nodes", options.nodes).add("fate", options.fate).line());
   }

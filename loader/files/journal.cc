@@ -128,7 +128,7 @@ std::string lose_power(PowerLoss loss) {
   commit_aged_records(loss.at);
   const long open = log.end - log.begin;
   long kept = loss.random.next() % (open + 1);
-  if (loss.fate == PowerLossFate::kept) kept = open;
+  if (loss.fate == PowerLossFate::kept || loss.fate == PowerLossFate::zeroed) kept = open;
   if (loss.fate == PowerLossFate::lost) kept = 0;
   commit_until(log.begin + kept);
 

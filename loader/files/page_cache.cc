@@ -150,6 +150,14 @@ std::vector<PageFate> draw_page_fates(std::size_t count, PowerLoss& loss) {
   return fates;
 }
 
+// As sim::PageCache::tear_of: a page that was appended to tears within the appended bytes.
+long tear_of(const Inode& file, long page, long torn_at) {
+  const long stored = std::clamp(file.durable.size - page * page_bytes, 0L, page_bytes);
+  const long seen = std::min(file.size - page * page_bytes, page_bytes);
+  const long tear = seen > stored ? stored + torn_at % (seen - stored) : torn_at;
+  return tear / machine.atomic_write_bytes * machine.atomic_write_bytes;
+}
+
 }  // namespace
 
 void before_write(Inode& file, long offset, long size) {
@@ -231,19 +239,24 @@ bool settle_pages(Inode& file, PowerLoss& loss, long undone_cut) {
   find_changed_pages(file, loss.at);
   const auto pages = dirty_pages(file);
   const auto fates = draw_page_fates(pages.size(), loss);
-  const long torn_at =
-      loss.random.next() % page_bytes / machine.atomic_write_bytes * machine.atomic_write_bytes;
+  const auto drawn = loss.random.next();
+  const bool is_zeroed =
+      loss.fate == PowerLossFate::zeroed ||
+      (loss.fate == PowerLossFate::drawn && file.size <= page_bytes && drawn / page_bytes % 4 == 0);
   bool has_lost = undone_cut != never;
   for (std::size_t at = 0; at < pages.size(); ++at) {
     const auto [page, since] = pages[at];
-    auto fate = is_aged(since, loss.at) ? PageFate::kept : fates[at];
+    auto fate = is_zeroed ? PageFate::lost : fates[at];
+    if (is_aged(since, loss.at)) fate = PageFate::kept;
     if (since == never_written || (page + 1) * page_bytes > undone_cut) fate = PageFate::lost;
     if (fate != PageFate::lost)
-      write_back(file, page, fate == PageFate::torn ? torn_at : page_bytes);
+      write_back(file, page,
+                 fate == PageFate::torn ? tear_of(file, page, drawn % page_bytes) : page_bytes);
     const long offset = page * page_bytes;
     has_lost =
         has_lost || read_page(file.extent() + offset) != read_page(durable_copy_of(file) + offset);
   }
+  if (is_zeroed && undone_cut == never) file.durable.size = std::max(file.durable.size, file.size);
   has_lost = has_lost || file.size != file.durable.size;
 
   clear_stamps_from(file, 0);

@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "loader/base/calls.h"
+#include "loader/base/channel.h"
 #include "loader/base/machine.h"
 #include "loader/base/text.h"
 #include "loader/files/disk.h"
@@ -93,9 +94,11 @@ long sys_renameat(int from_directory, const char* from_path, int to_directory, c
   if (const long error = to.is_vacant ? 0 : removal_error(to, from.is_directory())) return error;
   begin_file_change(std::max(from.storage, to.storage));
   if (const long error = copy_up(from)) return error;
+  const bool is_unsynced = to.storage == Storage::volume && from.inode->durable.is_dirty;
   if (const long error = link_at(to, *from.inode)) return error;
   if (const long error = unlink_at(from, to.storage == Storage::volume)) return error;
   follow_rename(from.path, to.path);
+  if (is_unsynced) emit(FrameKind::renamed_unsynced, 0, 0, to.path);
   to.status = from.status;
   report_file_event(from, IN_MOVED_FROM);
   report_file_event(to, IN_MOVED_TO);

@@ -10,6 +10,7 @@
 #include "sim/disk/power_loss.h"
 #include "sim/node.h"
 #include "sim/schedule/scheduler.h"
+#include "sim/trace/kernel_facts.h"
 
 namespace logquake::sim {
 
@@ -49,7 +50,8 @@ std::int64_t first_lost_byte(const PageCache& pages, const std::vector<std::int6
                              const SettledPages& settled) {
   for (std::size_t at = 0; at < dirty.size(); ++at) {
     if (settled.fates[at] == PageCache::Fate::kept) continue;
-    const auto intact = settled.fates[at] == PageCache::Fate::torn ? settled.torn_at : 0;
+    const bool is_torn = settled.fates[at] == PageCache::Fate::torn;
+    const auto intact = is_torn ? pages.tear_of(dirty[at], settled.torn_at) : 0;
     return std::clamp(dirty[at] * PageCache::page_bytes + intact, pages.synced_bytes(),
                       pages.size());
   }
@@ -177,6 +179,7 @@ Status Disk::rename(std::string_view from, std::string_view to) {
            .to = std::string(to),
            .inode = inode,
            .at = {}});
+  if (inode->was_renamed_unsynced) node_.record(RenamedUnsynced{node_.name(), std::string(to)});
   return {};
 }
 
@@ -319,7 +322,8 @@ Disk::Losses Disk::lose_power(PowerFate fate) {
     auto next = settled.fates.begin();
     inode->pages.lose_power([&next](std::int64_t) { return *next++; }, settled.torn_at);
     using Fate = PageCache::Fate;
-    losses.pages_lost += std::count(settled.fates.begin(), settled.fates.end(), Fate::lost);
+    losses.pages_lost += std::ranges::count(settled.fates, Fate::lost) +
+                         std::ranges::count(settled.fates, Fate::zeroed);
     losses.pages_torn += std::count(settled.fates.begin(), settled.fates.end(), Fate::torn);
   }
   faults_->mirror({.kind = DiskIncident::Kind::power_loss, .fate = fate});

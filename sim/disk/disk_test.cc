@@ -52,6 +52,29 @@ TEST(Disk, ShowsCheckersWhatIsDurable) {
   });
 }
 
+TEST(Disk, APowerLossTearsOrZeroesTheBytesThatWereAppendedToASmallFile) {
+  run_program([](Node& node) {
+    Disk& disk = node.disk();
+    const auto outcomes = [&disk](PowerFate fate) {
+      std::set<std::string> all;
+      for (int round = 0; round < 100; ++round) {
+        (void)disk.remove("f");
+        auto file = *disk.open("f", Open::create);
+        EXPECT_TRUE(file.append(view_of("old")) && file.sync() && file.append(view_of("new")));
+        disk.lose_power(fate);
+        all.insert(content(disk, "f"));
+      }
+      return all;
+    };
+    const std::string zeroed("old\0\0\0", 6);
+
+    EXPECT_EQ(outcomes(PowerFate::torn), (std::set<std::string>{"old", "oldn", "oldne"}));
+    EXPECT_EQ(outcomes(PowerFate::zeroed), std::set{zeroed});
+    EXPECT_EQ(outcomes(PowerFate::drawn),
+              (std::set<std::string>{"old", "oldn", "oldne", "oldnew", zeroed}));
+  });
+}
+
 TEST(Disk, RenamingReplacesAndRemovingForgets) {
   run_program([](Node& node) {
     Disk& disk = node.disk();

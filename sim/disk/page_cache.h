@@ -56,11 +56,13 @@ class PageCache {
   /// Everything is as if it had been synced now.
   void flush() { complete_sync(begin_sync()); }
 
-  enum class Fate : std::uint8_t { kept, lost, torn };
+  enum class Fate : std::uint8_t { kept, lost, torn, zeroed };
   /// The dirty pages at `now`, after write-back; those decide by `fate_of` at a power loss.
   std::vector<std::int64_t> dirty_pages(Instant now);
-  /// Settles every dirty page; `torn_at` is where a torn page's new half ends. What is left is
-  /// durable.
+  /// How many bytes of a torn page are new, for a `torn_at` below the size of a page. A page that
+  /// was appended to tears within the appended bytes, however few they are.
+  std::int64_t tear_of(std::int64_t page, std::int64_t torn_at) const;
+  /// Settles every dirty page. What is left is durable.
   template <class FateOf>
   void lose_power(FateOf fate_of, std::int64_t torn_at) {
     for (const auto& [page, since] : dirty_) {

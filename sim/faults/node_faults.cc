@@ -22,6 +22,8 @@ Phrase how(PowerFate fate) {
       return Phrase(" and a part of every unsynced page");
     case PowerFate::suffix:
       return Phrase(" and the unsynced pages from some on");
+    case PowerFate::zeroed:
+      return Phrase("; its files keep their sizes, with zeroes for what was not synced");
   }
   return {};
 }

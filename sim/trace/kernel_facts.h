@@ -50,6 +50,16 @@ struct NodeLostPower {
   std::string state() const { return "down"; }
 };
 
+/// After a power loss the file may have its new name without its contents.
+struct RenamedUnsynced {
+  static constexpr std::string_view kind = "disk.renamed-unsynced";
+  static constexpr Level level = Level::debug;
+  std::string node;
+  std::string path;
+  LOGQUAKE_FIELDS(node, path);
+  std::string sentence() const { return format("{} renames an unsynced file to {}", node, path); }
+};
+
 /// Stated after node.lost-power; the machine is down.
 struct NodeLostDisk {
   static constexpr std::string_view kind = "node.lost-disk";
@@ -182,8 +192,9 @@ struct ProbeBroken {
 };
 
 /// All that this file declares.
-using KernelFacts = sim::FactList<NodeStarted, NodeCrashed, NodeLostPower, NodeLostDisk, NodeExited,
-                                  NodePaused, NodeResumed, FaultStruck, Buggified, TaskHeld,
-                                  TaskReleased, FaultMissed, FaultHealed, ProbeBroken>;
+using KernelFacts =
+    sim::FactList<NodeStarted, NodeCrashed, NodeLostPower, NodeLostDisk, NodeExited, NodePaused,
+                  NodeResumed, FaultStruck, Buggified, TaskHeld, TaskReleased, FaultMissed,
+                  FaultHealed, ProbeBroken, RenamedUnsynced>;
 
 }  // namespace logquake::sim

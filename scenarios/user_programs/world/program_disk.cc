@@ -16,8 +16,8 @@ namespace {
 // A full disk cannot create a stand-in, but a sync still works there.
 constexpr std::string_view any_file = "files";
 
-static_assert(static_cast<int>(loader::PowerLossFate::suffix) ==
-              static_cast<int>(sim::PowerFate::suffix));
+static_assert(static_cast<int>(loader::PowerLossFate::zeroed) ==
+              static_cast<int>(sim::PowerFate::zeroed));
 
 }  // namespace
 

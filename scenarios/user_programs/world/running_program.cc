@@ -162,6 +162,9 @@ void RunningProgram::perform(const ProgramFrame& frame) {
     case FrameKind::files_lost:
       node_.record(ProgramLostFiles{program_.name, frame.bytes});
       return;
+    case FrameKind::renamed_unsynced:
+      node_.record(sim::RenamedUnsynced{node_.name(), frame.bytes});
+      return;
     case FrameKind::outside_volumes:
       node_.record(ProgramWroteOutsideVolumes{program_.name, frame.bytes});
       return;
