@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/trace/kernel_facts.h"
+
 namespace logquake::scenario {
 namespace {
 
@@ -39,6 +41,14 @@ void AttackScript::then(Duration delay, sim::Fault fault) {
 Duration AttackScript::span(Duration low, Duration high) {
   return std::chrono::ceil<std::chrono::milliseconds>(
       std::min(random.between(low, high), room / 2));
+}
+
+void cut_power_after_rename(AttackScript& script, const std::string& node, Duration offset,
+                            sim::Random& random) {
+  const auto fate = random.chance({1, 2}) ? sim::PowerFate::zeroed : sim::PowerFate::torn;
+  script.on({std::string(sim::RenamedUnsynced::kind), {}, {{"node", node}}}, offset,
+            sim::PowerLoss{node, {}, fate});
+  script.then(1s, sim::Restart{node});
 }
 
 Attack kill_at(std::vector<CriticalMoment> events, Kill how) {

@@ -36,6 +36,11 @@ struct AttackScript {
   Duration span(Duration low, Duration high);
 };
 
+/// From `offset` on, the node loses power when it has renamed a file that it has not synced, and
+/// that file is damaged. It restarts a second later.
+void cut_power_after_rename(AttackScript& script, const std::string& node, Duration offset,
+                            sim::Random& random);
+
 enum class Kill : std::uint8_t { process, power };
 
 /// Kills the node that records one of the events, and restarts it.

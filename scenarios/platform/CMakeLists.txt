@@ -3,6 +3,7 @@ logquake_library(platform
   SOURCES
     attacks.cc
     operation_attacks.cc
+    recovery_attacks.cc
     ledger/client_outages.cc
     ledger/client_states.cc
     ledger/next_hop.cc

@@ -6,6 +6,7 @@
 #include "scenarios/platform/attacks.h"
 
 #include <algorithm>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -14,6 +15,7 @@
 #include "models/broker/config.h"
 #include "models/protocol/internal_topics.h"
 #include "scenarios/platform/operation_attacks.h"
+#include "scenarios/platform/recovery_attacks.h"
 #include "scenarios/zookeeper/attacks.h"
 #include "sim/base/format.h"
 #include "sim/base/properties_text.h"
@@ -127,7 +129,9 @@ class BrokerAttacks {
   /// A leader gets no fetch requests for a moment, and crashes.
   Duration kill_leader_before_replication(AttackScript& script) const {
     const auto ahead = script.span(1s, 3s);
-    const bool is_named = must_name_victims(script.targets);
+    auto second = has_former_defaults_ || brokers_.size() == 1 ? std::nullopt
+                                                               : std::optional(SecondFault(script));
+    const bool is_named = must_name_victims(script.targets) || (second && second->needs_name());
     const std::string victim = is_named ? script.random.pick(brokers_) : "teller";
     const sim::SilentDrop drop{"all broker", victim, ahead + 100ms};
     if (is_named) {
@@ -139,7 +143,8 @@ class BrokerAttacks {
     const bool waits = picks_waiting(script, ahead + detection_);
     const auto back = detect(script, ahead + 1ms, is_named ? victim : "crashed", waits) + 1s;
     script.then(back, sim::Restart{victim});
-    return back + catch_up;
+    return back + catch_up +
+           (second ? second->add(script, brokers_, victim, back, detection_) : 0s);
   }
 
   /// The broker that stores a group's offsets loses power, and their readers start again. Without
@@ -296,7 +301,11 @@ void add_broker_attacks(const KafkaPlan& plan, bool is_assumed, std::vector<Atta
     if (!plan.has_former_defaults) attacks.back().exclusive_group = "broker";
   }
   add(&BrokerAttacks::kill_leader_before_replication, 4);
-  attacks.push_back({lose_produce_replies, 3});
+  const auto disturb_answers = [late = LateAnswers(plan)](AttackScript& script) {
+    late.add(script);
+    return lose_produce_replies(script);
+  };
+  attacks.push_back({disturb_answers, 3});
   if (plan.cluster.zookeeper_servers > 1 && !is_assumed) attacks.push_back(zookeeper_sync_attack());
   if (plan.cluster.brokers == 1) return;
   if (plan.zones.size() > 1) {

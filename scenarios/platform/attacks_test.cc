@@ -85,6 +85,24 @@ TEST_F(AimedFaults, DependOnTimeoutsButNotOnDurabilitySettings) {
   EXPECT_NE(plans(sound({"cluster.properties/zookeeper.session.timeout.ms=6000"})), usual);
 }
 
+TEST_F(AimedFaults, ReachRecoveriesUnlessTheScenarioKeepsTheFormerDefaults) {
+  const auto plans = [this](const char* defaults) {
+    const auto scenario =
+        sound({"length=10m", "workload.0.properties/transactional.id=t", defaults});
+    std::string text;
+    for (std::uint64_t seed = 1; seed <= 20; ++seed)
+      text += to_toml(to_value(plan_for(scenario, seed)));
+    return text;
+  };
+  const auto current = plans("defaults=0.7");
+  const auto former = plans("defaults=0.6");
+
+  for (const auto* means : {"disk.renamed-unsynced", "zeroed", "stop-broker", "EndTxn delay=35s"}) {
+    EXPECT_NE(current.find(means), std::string::npos) << means;
+    EXPECT_EQ(former.find(means), std::string::npos) << means;
+  }
+}
+
 TEST_F(AimedFaults, AreValidStepsOfAScenarioFileInEverySystem) {
   for (const auto* name : {"standard-cluster", "tables-cdc", "streams-counts", "service-stock",
                            "scheduler-shedlock", "queue-crash-costs", "zookeeper-recipes"}) {

@@ -76,6 +76,25 @@ Duration kill_in_rebalance(AttackScript& script, const ProgramPlan& program) {
   return kill_after({Joining::kind, Assigned::kind})(script, program) + 3s;
 }
 
+/// A file that was renamed before it was synced may be damaged under its final name.
+Duration cut_power_also_after_rename(AttackScript& script, const ProgramPlan& program) {
+  if (program.volumes.empty()) return 0s;
+  const auto back = cut_power(script, program);
+  auto random = script.random.split("rename");
+  cut_power_after_rename(script, random.pick(program.machines), back, random);
+  return back;
+}
+
+/// In half of the cases the second fault is a graceful stop, and not a kill.
+Duration interrupt_rebalance(AttackScript& script, const ProgramPlan& program) {
+  auto random = script.random.split("second-fault");
+  if (random.chance({1, 2})) return kill_in_rebalance(script, program);
+  script.at(0s, sim::Invoke{"stop-program", random.pick(program.machines)});
+  script.on(event_of(program, Joining::kind), 0s,
+            sim::Invoke{"stop-program", random.pick(program.machines)});
+  return 6s;
+}
+
 Duration stop_gracefully(AttackScript& script, const ProgramPlan& program) {
   script.at(0s, sim::Invoke{"stop-program", script.random.pick(program.machines)});
   return 3s;
@@ -173,8 +192,9 @@ void add_call_attack(const std::vector<ProgramPlan>& programs, FaultTargets& tar
   targets.attacks.push_back({write, main_weight});
 }
 
-void add_program_attacks(const std::vector<ProgramPlan>& programs, const ClusterSettings& cluster,
+void add_program_attacks(const std::vector<ProgramPlan>& programs, const KafkaPlan& plan,
                          FaultTargets& targets) {
+  const auto& cluster = plan.cluster;
   // Every program is attacked, because it is not known yet which of them takes such a step.
   const auto add = [&](const ProgramAttack& attack, int weight) {
     const auto write = [programs, attack](AttackScript& script) {
@@ -190,13 +210,14 @@ void add_program_attacks(const std::vector<ProgramPlan>& programs, const Cluster
   };
   add(stop_gracefully, minor_weight);
   if (std::ranges::any_of(programs, [](const auto& program) { return !program.volumes.empty(); }))
-    add(cut_power, main_weight);
+    add(plan.has_former_defaults ? cut_power : cut_power_also_after_rename, main_weight);
   if (cluster.brokers > 0) {
     add_kill(CommitAcknowledged::kind);
     add_kill(ProduceAcknowledged::kind);
     add(kill_after({Fetched::kind, CommitSent::kind, ProduceSent::kind, TransactionEnded::kind}),
         minor_weight);
-    for (const auto attack : {outlast_session, kill_with_buffered_sends, kill_in_rebalance})
+    for (const auto attack : {outlast_session, kill_with_buffered_sends,
+                              plan.has_former_defaults ? kill_in_rebalance : interrupt_rebalance})
       add(attack, minor_weight);
   }
   if (!cluster.databases.empty()) {

@@ -5,11 +5,12 @@
 
 #include "harness/scenario/kit.h"
 #include "models/cluster.h"
+#include "scenarios/common/plan/kafka_plan.h"
 #include "scenarios/user_programs/plan/program_plan.h"
 
 namespace logquake::scenario::traffic {
 
-void add_program_attacks(const std::vector<ProgramPlan>& programs, const ClusterSettings& cluster,
+void add_program_attacks(const std::vector<ProgramPlan>& programs, const KafkaPlan& plan,
                          FaultTargets& targets);
 
 /// Sends, commits, SQL statements and calls to other programs that fail.

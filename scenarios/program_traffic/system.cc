@@ -135,7 +135,7 @@ class TrafficPart : public Part {
     if (retriable_)
       return traffic::use_retriable_faults(*retriable_, attacked, plan_.cluster, targets);
     if (attacked.empty()) return;
-    if (has_traffic()) traffic::add_program_attacks(attacked, plan_.cluster, targets);
+    if (has_traffic()) traffic::add_program_attacks(attacked, plan_, targets);
     traffic::add_program_errors(attacked, plan_.cluster, targets);
     if (has_stubs_) traffic::add_call_attack(attacked, targets);
     // Other scenarios keep the fault plans of their stored seeds.
