@@ -68,7 +68,9 @@ class FaultyProducer(confluent_kafka.Producer):  # type: ignore[misc]
 
 class FaultyConsumer(confluent_kafka.Consumer):  # type: ignore[misc]
     def __init__(self, settings: dict[str, Any]) -> None:
-        super().__init__(settings | ({"isolation.level": "read_uncommitted"} if BUG == "reads-open" else {}))
+        changes = {"reads-open": {"isolation.level": "read_uncommitted"},
+                   "commits-behind": {"enable.auto.offset.store": False}}
+        super().__init__(settings | changes.get(BUG, {}))
 
     def subscribe(self, topics: list[str], on_assign: Any, on_revoke: Any) -> None:
         def assign(consumer: object, partitions: list[Any]) -> None:
@@ -86,6 +88,8 @@ class FaultyConsumer(confluent_kafka.Consumer):  # type: ignore[misc]
         message = super().poll(timeout)
         if message is None or strikes("skips"):
             return None
+        if BUG == "commits-behind" and not message.error():
+            self.store_offsets(offsets=[confluent_kafka.TopicPartition("in", message.partition(), message.offset())])
         if strikes("repeats"):
             self.seek(confluent_kafka.TopicPartition("in", message.partition(), message.offset()))
         if strikes("stalls"):

@@ -19,6 +19,7 @@ RETRIES = "".join(invoke("fail-requests", f"Produce {effect}")
 # Each setting is a role, its faults, and values for --set.
 PRODUCER = ("producer", RETRIES + invoke("stop-program", "driver", "6s"))
 CONSUMER = ("consumer", RESTART, "program.0.env.COMMIT=sync")
+AUTO_COMMIT = ("consumer", invoke("stop-program", "driver-1", "6s"), "length=12s")
 COPIER = ("copier", RESTART)
 ABORTED_INPUT = ("consumer", "", "workload.0.properties/transactional.id=input", "workload.0.abort_every=2")
 
@@ -35,6 +36,7 @@ BUGS = {
     "skips": (CONSUMER, "skip: .* without a rebalance"),
     "starts-over": (CONSUMER, "rewind: .* after a rebalance"),
     "starts-at-end": (CONSUMER, "skip: .* after a rebalance"),
+    "commits-behind": (AUTO_COMMIT, "handover: .* again after a graceful rebalance"),
     "fakes-commit": (CONSUMER, "commit: "),
     "stalls": (("consumer", ""), "progress: .* has not been given"),
     "reads-open": (ABORTED_INPUT, "read: .* not committed"),
@@ -45,6 +47,7 @@ BUGS = {
 ALLOWED = {
     "retries": PRODUCER,
     "a restart": CONSUMER,
+    "a restart with auto-commit": AUTO_COMMIT,
     "a copier's restart": COPIER,
     "aborted input": ABORTED_INPUT,
     "seeks": (*CONSUMER, "program.0.env.EXTRA=seek"),
@@ -88,6 +91,12 @@ def test_a_send_may_fail_after_its_timeout(run) -> None:
     late_error = invoke("fail-requests", "Produce error=NOT_ENOUGH_REPLICAS delay=2s")
     run("no-retries", "producer", late_error, "expect.0.timeout=1s", code=0)
     run("no-retries", "producer", late_error, "expect.0.timeout=4s", code=1)
+
+
+def test_records_may_repeat_after_a_failed_commit_or_a_kill(run) -> None:
+    role, stop, length = AUTO_COMMIT
+    run("none", role, invoke("fail-requests", "OffsetCommit error=UNKNOWN_MEMBER_ID for=2s", "5s") + stop, length, code=0)
+    run("none", role, '[[fault]]\nat = "6s"\nrestart.node = "driver-1"\n', length, code=0)
 
 
 def test_ignores_only_the_named_check(run) -> None:

@@ -20,6 +20,7 @@ logquake_library(program_traffic
     views/driver_reads.cc
     views/driver_report.cc
     views/driver_sends.cc
+    views/graceful_handovers.cc
     views/seen_clients.cc
     wire/kafka_observer.cc
     wire/sql_observer.cc

@@ -189,6 +189,7 @@ public class Driver {
           "partition.assignment.strategy", assignor.getName()));
     }
     report("subscribed", "group", "in");
+    if (ENV.get("COMMIT").equals("auto")) report("autocommits");
     var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
     consumer.subscribe(List.of("in"), new ConsumerRebalanceListener() {
       public void onPartitionsAssigned(Collection<TopicPartition> partitions) {

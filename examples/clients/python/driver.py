@@ -43,6 +43,8 @@ class Driver:
 
     def consumer(self) -> None:
         report("subscribed", "group", "in")
+        if os.environ["COMMIT"] == "auto":
+            report("autocommits")
         consumer = self.new_consumer()
         while self.is_running:
             try:

@@ -183,6 +183,9 @@ func consume(running context.Context, output *producer) {
 		config.Consumer.Group.Rebalance.GroupStrategies = []sarama.BalanceStrategy{sarama.NewBalanceStrategySticky()}
 	}
 	report("subscribed", "group", "in")
+	if config.Consumer.Offsets.AutoCommit.Enable {
+		report("autocommits")
+	}
 	group, err := sarama.NewConsumerGroup(brokers, "group", config)
 	exitOn(err, "error")
 	for running.Err() == nil {

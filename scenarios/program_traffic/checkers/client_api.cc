@@ -18,8 +18,8 @@ namespace {
 
 /// In the order of ClientRule.
 std::vector<std::string> client_rule_names() {
-  return {"lost", "flush", "duplicate", "order",      "transaction", "rewind",
-          "skip", "read",  "commit",    "send-error", "fatal-error", "progress"};
+  return {"lost", "flush",  "duplicate",  "order",       "transaction", "rewind",  "skip",
+          "read", "commit", "send-error", "fatal-error", "progress",    "handover"};
 }
 
 class ClientApi : public Checker {

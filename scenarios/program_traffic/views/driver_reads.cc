@@ -19,6 +19,8 @@ bool DriverReads::on_report(const DriverReport& report, const CommittedLogs& log
     groups_[report.id].topics.insert(report.text);
     groups_[report.id].machines.insert(report.machine);
   }
+  if (const auto own = consumers_.find(report.machine); own != consumers_.end())
+    handovers_.on_report(own->second.group, report, problems);
   if (!contains(std::array{assigned, revoked, record, seek, stored}, report.verb)) return true;
   const auto consumer = consumers_.find(report.machine);
   if (consumer == consumers_.end()) return false;
@@ -77,6 +79,7 @@ void DriverReads::judge_record(const DriverReport& report, const Position& posit
 }
 
 void DriverReads::on_fact(const sim::TraceEvent& event) {
+  handovers_.on_fact(event);
   if (const auto* commit = event.as<kafka::OffsetCommitted>()) {
     auto& shared = groups_[commit->group].partitions[commit->partition];
     shared.committed = commit->offset.value();

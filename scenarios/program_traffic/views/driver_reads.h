@@ -11,6 +11,7 @@
 #include "scenarios/program_traffic/views/committed_logs.h"
 #include "scenarios/program_traffic/views/driver_report.h"
 #include "scenarios/program_traffic/views/driver_sends.h"
+#include "scenarios/program_traffic/views/graceful_handovers.h"
 
 namespace logquake::scenario::traffic {
 
@@ -59,6 +60,7 @@ class DriverReads {
 
   std::map<std::string, Consumer, std::less<>> consumers_;  // by machine
   std::map<std::string, Group> groups_;
+  GracefulHandovers handovers_;
   std::int64_t delivered_ = 0;
 };
 

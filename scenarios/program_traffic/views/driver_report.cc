@@ -26,6 +26,7 @@ std::optional<DriverReport> parse_driver_report(std::string_view line) {
       {"committed", committed, ""},
       {"aborted", aborted, ""},
       {"subscribed", subscribed, "iw"},
+      {"autocommits", autocommits, ""},
       {"assigned", assigned, "p"},
       {"revoked", revoked, "p"},
       {"record", record, "ipo"},

@@ -28,6 +28,7 @@ struct DriverReport {
     committed,
     aborted,
     subscribed,
+    autocommits,
     assigned,
     revoked,
     record,
@@ -65,6 +66,7 @@ enum class ClientRule : std::uint8_t {
   send_error,
   fatal_error,
   progress,
+  handover,
 };
 
 struct ClientProblem {
