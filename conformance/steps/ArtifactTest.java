@@ -34,6 +34,17 @@ class ArtifactTest {
     return Scenario.named("mistakes/" + name + ".toml").forbid(name.equals("incrementing") ? "divergence" : "loss");
   }
 
+  @Test
+  void takesTheStepsOfAShareGroup() {
+    try (SteppedRun run = Scenario.named("share_steps.toml").seed(1).start()) {
+      run.produce("jobs");
+      assertEquals(1, run.consume("workers").records().size());
+      run.acknowledge("workers", "jobs-0", 0);
+      run.commit("workers");
+      assertEquals(1, run.state().shareGroups().get("workers").partitions().get("jobs-0").startOffset());
+    }
+  }
+
   static void play(String name, List<String> steps) {
     try (SteppedRun run = mistake(name).start()) {
       steps.forEach(run::step);

@@ -59,12 +59,13 @@ def test_mistakes_errors_and_the_fingerprint(example, fingerprint_in_cpp):
     seed = os.environ.get("PROPERTY_SEED", "1")
     source = (HERE / "ArtifactTest.java").read_text().replace('SEED = "1"', f'SEED = "{seed}"')
     (example / "src/test/java/ArtifactTest.java").write_text(source)
-    shutil.copy(HERE / "steps.txt", example)
+    for name in ("steps.txt", "share_steps.toml"):
+        shutil.copy(HERE / name, example)
     shutil.copytree(ROOT / "examples/mistakes", example / "mistakes")
     done = run(*MAVEN, "test", "-Dtest=ArtifactTest", cwd=example)
 
     # The four properties must fail.
-    assert "Tests run: 11, Failures: 4, Errors: 0" in done.stdout, done.stdout
+    assert "Tests run: 12, Failures: 4, Errors: 0" in done.stdout, done.stdout
     for name, _, cause in MISTAKES:
         case = example / f"property-failures/{name}.toml"
         steps = case.read_text().partition("steps = [\n")[2].partition("\n]")[0].splitlines()

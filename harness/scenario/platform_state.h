@@ -65,6 +65,30 @@ struct PlatformState {
     LOGQUAKE_FIELDS(state, members, committed);
   };
 
+  struct ShareRecord {
+    std::int64_t offset = 0;
+    std::string state{};  // "acquired", "available", "acknowledged" or "archived"
+    std::int32_t deliveries = 0;
+    std::string holder{};  // the node that has its lock; empty for none
+    bool operator==(const ShareRecord&) const = default;
+    LOGQUAKE_FIELDS(offset, state, deliveries, holder);
+  };
+
+  /// It is as the partition's latest leader has it.
+  struct SharePartition {
+    std::int64_t start_offset = 0;
+    std::vector<ShareRecord> records{};  // from the start offset on, those that were delivered
+    bool operator==(const SharePartition&) const = default;
+    LOGQUAKE_FIELDS(start_offset, records);
+  };
+
+  struct ShareGroup {
+    std::int64_t members = 0;
+    std::map<std::string, SharePartition> partitions{};
+    bool operator==(const ShareGroup&) const = default;
+    LOGQUAKE_FIELDS(members, partitions);
+  };
+
   struct Connector {
     std::string state{};               // "RUNNING", "PAUSED", "FAILED" ...
     std::vector<std::string> tasks{};  // their states
@@ -82,8 +106,10 @@ struct PlatformState {
   std::map<std::string, std::vector<TableRow>> tables{};
   /// By `name{label="value"}`, and the total of each by its name alone. docs/metrics.md lists them.
   std::map<std::string, std::int64_t> metrics{};
+  std::map<std::string, ShareGroup> share_groups{};
   bool operator==(const PlatformState&) const = default;
-  LOGQUAKE_FIELDS(nodes, partitions, controller, quorum, groups, connectors, tables, metrics);
+  LOGQUAKE_FIELDS(nodes, partitions, controller, quorum, groups, connectors, tables, metrics,
+                  share_groups);
 };
 
 }  // namespace logquake::scenario

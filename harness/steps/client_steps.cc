@@ -77,6 +77,11 @@ StepResult ClientSteps::seek(const std::string& group, const PartitionOffset& po
   return step(with_position(StepWords("seek").add("", group), position));
 }
 
+StepResult ClientSteps::acknowledge(const std::string& group, const PartitionOffset& record,
+                                    std::string_view type) {
+  return step(with_position(StepWords("acknowledge").add("", group).add("type", type), record));
+}
+
 StepResult ClientSteps::begin_transaction(const std::string& topic) {
   return step(StepWords("begin-transaction").add("", topic).line());
 }

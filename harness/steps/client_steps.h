@@ -78,6 +78,10 @@ class ClientSteps {
   /// Each member of the group commits its position, or one member commits `only`.
   StepResult commit(const std::string& group, const std::optional<PartitionOffset>& only = {});
   StepResult seek(const std::string& group, const PartitionOffset& position);
+  /// The member of a share group that has got the record from consume() acknowledges it. Its next
+  /// poll or commit() sends that. `type` is accept, release or reject.
+  StepResult acknowledge(const std::string& group, const PartitionOffset& record,
+                         std::string_view type = "accept");
   /// The topic's producer needs a transactional.id. Its sends join the transaction until it ends.
   StepResult begin_transaction(const std::string& topic);
   /// Adds the positions of the group's members, or `only`, to the transaction.

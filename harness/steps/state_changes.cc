@@ -54,8 +54,8 @@ StateChanges SentLists::changes_to(const PlatformState& state, bool with_logs) {
 }
 
 PlatformState without_lists(const PlatformState& state) {
-  PlatformState rest{state.nodes,      {}, state.controller, state.quorum, state.groups,
-                     state.connectors, {}, state.metrics};
+  PlatformState rest{state.nodes,      {}, state.controller, state.quorum,      state.groups,
+                     state.connectors, {}, state.metrics,    state.share_groups};
   for (const auto& [name, whole] : state.partitions) {
     auto& partition =
         rest.partitions[name] = {whole.leader, whole.leader_epoch, whole.isr, whole.high_watermark};

@@ -122,7 +122,8 @@ struct ShareRecordsSettled {
   std::int64_t offset = 0;
   std::int64_t last_offset = 0;
   std::string why{};
-  bool is_final = false;  // they are acknowledged or archived
+  bool is_final = false;            // they are acknowledged or archived
+  std::int32_t delivery_limit = 0;  // of the group at that time; a real broker does not tell it
   LOGQUAKE_FIELDS(group, partition, broker, load, offset, last_offset, why, is_final);
   std::string sentence() const {
     return format("unlocks offsets {} to {} of {} for share group {}: {}", offset, last_offset,

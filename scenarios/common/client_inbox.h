@@ -69,6 +69,8 @@ class ClientInbox {
   std::optional<std::vector<ClientRecord>> unread{};
   /// A running consumer sets it.
   std::function<MemberPositions()> positions{};
+  /// A running member of a share group sets it: whether the test has yet to acknowledge that record.
+  std::function<bool(const kafka::TopicPartition&, std::int64_t offset)> holds{};
 
  private:
   friend class ClientTurns;

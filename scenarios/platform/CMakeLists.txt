@@ -24,6 +24,7 @@ logquake_library(platform
     steps/administrator_steps.cc
     steps/client_steps.cc
     steps/console_steps.cc
+    steps/share_states.cc
     steps/sql_session.cc
     steps/platform_state_view.cc
     swarm_targets.cc

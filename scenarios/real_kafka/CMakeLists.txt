@@ -3,6 +3,7 @@ logquake_library(real_servers
   SOURCES
     clients/driven_consumer.cc
     clients/driven_producer.cc
+    clients/driven_share_consumer.cc
     clients/driver_process.cc
     clients/installed_library.cc
     clients/real_clients.cc

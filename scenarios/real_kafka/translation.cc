@@ -241,6 +241,14 @@ std::set<std::string> translate_clients(const KafkaPlan& plan, const InstalledCo
       nodes.insert(format("consumer-{}", consumers + member));
     consumers += group.members;
   }
+  // Either all share workloads become real, or none.
+  const auto* workloads = result.document.find("workload");
+  for (std::size_t at = 0; !plan.sharer_groups.empty() && at < workloads->elements().size(); ++at) {
+    const bool is_share = workloads->elements()[at].find("type")->text() == "share";
+    if (is_share && !makes_real(format("workload.{}", at), "", "")) return nodes;
+  }
+  for (std::size_t sharer = 1; sharer <= plan.sharer_groups.size(); ++sharer)
+    nodes.insert(format("sharer-{}", sharer));
   return nodes;
 }
 

@@ -26,6 +26,8 @@ class SharePart : public Part {
   bool add_workload(const std::string& type, TableReader& parameters) override {
     if (type != "share") return false;
     workloads_.push_back(read_share_workload(parameters, kafka_.cluster, workloads_));
+    const auto& added = workloads_.back();
+    kafka_.sharer_groups.insert(kafka_.sharer_groups.end(), added.nodes.size(), added.group());
     if (const auto broker = broker_config_of(kafka_.cluster))
       kafka_.most_min_insync = std::max<int>(kafka_.most_min_insync, broker->shares.state_min_isr);
     return true;
@@ -98,6 +100,7 @@ Choice share_workload() {
             "whether it calls commitSync() after the records of each poll"},
            {"stay", "a duration", "0s",
             "a member closes its consumer after about this time, and starts a new one; 0s: never"},
+           {"runtime", "a word", "model", "with real, each member is Java's KafkaShareConsumer"},
            {"properties", "properties", "",
             "the share consumer's settings, such as share.acknowledgement.mode"},
            {"group_properties", "properties", "share.auto.offset.reset=earliest",

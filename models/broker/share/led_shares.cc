@@ -305,10 +305,10 @@ void LedShares::expire_locks() {
 
 void LedShares::state(const LedShare& share, const Settlements& changes) {
   for (const auto& [batch, why] : changes)
-    node_.record(ShareRecordsSettled{share.key.group, share.name, services_.replicas.self(),
-                                     share.load, batch.first_offset, batch.last_offset,
-                                     settled_by::text_of(why),
-                                     batch.delivery_state != RecordState::available});
+    node_.record(ShareRecordsSettled{
+        share.key.group, share.name, services_.replicas.self(), share.load, batch.first_offset,
+        batch.last_offset, settled_by::text_of(why), batch.delivery_state != RecordState::available,
+        share.records->rules.delivery_limit});
 }
 
 void LedShares::state_start(LedShare& share, bool follows_retention) {

@@ -59,6 +59,7 @@ struct KafkaPlan {
   std::vector<ledger::LeadsTo> leads_to{};
   /// Only the test's own steps can carry what these groups read to the target of a `leads-to`.
   std::set<std::string> groups_read_by_test{};
+  std::vector<std::string> sharer_groups{};  // the share group of sharer-1, of sharer-2 and so on
   std::map<std::string, std::string>
       option_tables{};  // that have each server's settings: "database.0"
 

@@ -118,6 +118,9 @@ void ShareReader::settle(const PartitionRecords& records, const kafka::ShareReco
   if (fact.why == settled_by::expiry) last_expiry_ = topics_->now();
   for (auto* mark : delivered_at(records, fact.offset, fact.last_offset)) {
     if (mark->is_final || (!fact.is_final && fact.broker != mark->load.first)) continue;
+    // The limit may have been lowered since the delivery.
+    if (fact.delivery_limit > 0 && mark->count >= fact.delivery_limit)
+      mark->has_reached_limit = true;
     mark->ended_by = fact.why;
     mark->is_final = fact.is_final;
     if (fact.is_final) mark->proposed = fact.why;

@@ -85,6 +85,25 @@ class ModelledProducer : public WorkloadProducer {
   kafka::Producer producer_;
 };
 
+class ModelledShareConsumer : public WorkloadShareConsumer {
+ public:
+  ModelledShareConsumer(sim::Node& node, const kafka::Config& config,
+                        std::vector<std::string> topics)
+      : consumer_(node, kafka::parse_share_consumer_config(config).value(), std::move(topics)) {}
+
+  kafka::Outcome<std::vector<kafka::ShareRecord>> poll(Duration timeout) override {
+    return consumer_.poll(timeout);
+  }
+  void acknowledge(const kafka::ShareRecord& record, kafka::AcknowledgeType type) override {
+    consumer_.acknowledge(record, type);
+  }
+  kafka::Outcome<> commit_sync() override { return consumer_.commit_sync(); }
+  void close() override { consumer_.close(); }
+
+ private:
+  kafka::ShareConsumer consumer_;
+};
+
 class ModelledClients : public WorkloadClients {
  public:
   explicit ModelledClients(sim::Node& node) : node_(node) {}
@@ -99,6 +118,11 @@ class ModelledClients : public WorkloadClients {
     if (const auto subscribed = consumer.subscribe(topics); !subscribed)
       node_.exit(format("subscribe: {}", to_string(subscribed.error())));
     return std::make_shared<ModelledConsumer>(node_, std::move(consumer), config);
+  }
+
+  std::shared_ptr<WorkloadShareConsumer> share_consumer(
+      const kafka::Config& config, const std::vector<std::string>& topics) override {
+    return std::make_shared<ModelledShareConsumer>(node_, config, topics);
   }
 
  private:

@@ -1,4 +1,4 @@
-// The producer and the consumer that a workload calls: the model, or a real library.
+// The producer and the consumers that a workload calls: the model, or a real library.
 #pragma once
 
 #include <functional>
@@ -9,6 +9,7 @@
 
 #include "models/client/consumer.h"
 #include "models/client/producer.h"
+#include "models/client/share_consumer.h"
 #include "scenarios/common/plan/cluster_plan.h"
 
 namespace logquake::scenario {
@@ -49,6 +50,16 @@ class WorkloadProducer {
   virtual kafka::Producer* model() { return nullptr; }
 };
 
+/// The functions mean the same as those of kafka::ShareConsumer.
+class WorkloadShareConsumer {
+ public:
+  virtual ~WorkloadShareConsumer() = default;
+  virtual kafka::Outcome<std::vector<kafka::ShareRecord>> poll(Duration timeout) = 0;
+  virtual void acknowledge(const kafka::ShareRecord& record, kafka::AcknowledgeType type) = 0;
+  virtual kafka::Outcome<> commit_sync() = 0;
+  virtual void close() = 0;
+};
+
 /// Creates the clients of one process, and must outlive them. The settings must be valid.
 class WorkloadClients {
  public:
@@ -56,6 +67,9 @@ class WorkloadClients {
   virtual std::shared_ptr<WorkloadProducer> producer(const kafka::Config& config) = 0;
   virtual std::shared_ptr<WorkloadConsumer> consumer(const kafka::Config& config,
                                                      const std::vector<std::string>& topics) = 0;
+  /// The one before it must be closed.
+  virtual std::shared_ptr<WorkloadShareConsumer> share_consumer(
+      const kafka::Config& config, const std::vector<std::string>& topics) = 0;
 };
 
 /// A world that can run real libraries shares this with its workloads, as a sim::SharedView.

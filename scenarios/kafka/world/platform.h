@@ -40,6 +40,8 @@ class ServersWorld : public CompositeWorld {
   virtual ledger::Readers* readers() const { return nullptr; }
   /// The ledger follows share groups on real brokers too.
   virtual ledger::ShareReaders* share_readers() const { return nullptr; }
+  /// In a stepped run, the steps drive this member of a share group. Call it in the nodes' order.
+  virtual void add_sharer(const std::shared_ptr<Progress>& /*member*/) const {}
 };
 
 class Platform {
@@ -81,6 +83,7 @@ class Platform {
   /// Where listeners and applications enter the ledger; null on a world that keeps none.
   ledger::Readers* readers() const { return servers_.readers(); }
   ledger::ShareReaders* share_readers() const { return servers_.share_readers(); }
+  void add_sharer(const std::shared_ptr<Progress>& member) const { servers_.add_sharer(member); }
   bool has_had_faults() const { return !simulation.injector().struck().empty(); }
 
   sim::Simulation& simulation;

@@ -31,6 +31,7 @@ constexpr auto platform_verb_table = std::to_array<Verb>({
     {"poll", "", VerbText::none},
     {"commit", "partition offset", VerbText::none},
     {"seek", "partition offset", VerbText::none},
+    {"acknowledge", "partition offset type", VerbText::none},
     {"begin-transaction", "", VerbText::none},
     {"send-offsets", "group partition offset", VerbText::none},
     {"commit-transaction", "", VerbText::none},
@@ -49,6 +50,7 @@ Error step_refusal(std::string why) { return {ErrorCode::invalid_argument, std::
 
 /// What each client of that kind is about: its topic, group or database.
 std::vector<std::string> subjects_of(ClientKind kind, const KafkaPlan& plan) {
+  if (kind == ClientKind::sharer) return plan.sharer_groups;
   std::vector<std::string> subjects;
   if (kind == ClientKind::producer) {
     for (const auto& each : plan.produce) subjects.push_back(each.topic);
@@ -72,13 +74,14 @@ Result<StepClients> workload_clients(ClientKind kind, const std::string& subject
   std::vector<std::string> known;
   for (std::size_t at = 0; at < subjects.size(); ++at) {
     const bool is_named = subjects[at] == subject || clients.node(at) == subject;
-    if (is_named && (kind == ClientKind::consumer || clients.numbers.empty()))
-      clients.numbers.push_back(at);
+    const bool is_group = kind == ClientKind::consumer || kind == ClientKind::sharer;
+    if (is_named && (is_group || clients.numbers.empty())) clients.numbers.push_back(at);
     if (!contains(known, subjects[at])) known.push_back(subjects[at]);
   }
   if (!clients.numbers.empty()) return clients;
   const auto* workload = kind == ClientKind::producer   ? R"(type = "produce" and topic)"
                          : kind == ClientKind::consumer ? R"(type = "consume" and group)"
+                         : kind == ClientKind::sharer   ? R"(type = "share" and group)"
                                                         : R"(type = "sql" and database)";
   return step_refusal(format("the scenario has no [[workload]] with {} = \"{}\"{}", workload,
                              subject, suggestion(subject, known)));
@@ -115,8 +118,8 @@ bool copies_records(const std::string& group, const KafkaPlan& plan) {
 
 Status check_position(const ClientCall& step) {
   const auto& options = step.options;
-  if (step.verb != "seek" && !options.contains("partition") && !options.contains("offset"))
-    return {};
+  const bool is_required = step.verb == "seek" || step.verb == "acknowledge";
+  if (!is_required && !options.contains("partition") && !options.contains("offset")) return {};
   if (position_in(step)) return {};
   return step_refusal("expected a partition and an offset, as in partition=orders-0 offset=5");
 }
@@ -136,7 +139,22 @@ Result<StepClients> transaction_clients(const ClientCall& step, const KafkaPlan&
   return clients;
 }
 
+Status check_share_step(const ClientCall& step) {
+  if (step.verb != "acknowledge" && step.options.contains("offset"))
+    return step_refusal("a share group has no position; use `acknowledge`");
+  const std::vector<std::string> types{"accept", "release", "reject"};
+  if (const auto type = step.options.find("type");
+      type != step.options.end() && !contains(types, type->second))
+    return step_refusal(
+        format("type: expected one of {}, found \"{}\"", joined(types), type->second));
+  return {};
+}
+
 Result<StepClients> group_clients(const ClientCall& step, const KafkaPlan& plan) {
+  auto sharers = workload_clients(ClientKind::sharer, step.subject, plan);
+  if (const auto checked = sharers ? check_share_step(step) : Status(); !checked)
+    return checked.error();
+  if (sharers || step.verb == "acknowledge") return sharers;
   auto clients = workload_clients(ClientKind::consumer, step.subject, plan);
   if (clients && step.verb == "commit" &&
       copies_records(subjects_of(ClientKind::consumer, plan)[clients->numbers.front()], plan))
@@ -157,8 +175,8 @@ Status check_connector_step(const ClientCall& step, const KafkaPlan& plan) {
 
 std::string StepClients::node(std::size_t number) const {
   if (kind == Kind::administrator) return std::string(operator_node);
-  const auto* prefix = kind == Kind::producer ? "producer" : kind == Kind::sql ? "sql" : "consumer";
-  return format("{}-{}", prefix, number + 1);
+  constexpr std::array prefixes{"producer", "consumer", "sharer", "sql"};  // in the order of Kind
+  return format("{}-{}", prefixes.at(static_cast<std::size_t>(kind)), number + 1);
 }
 
 std::vector<std::string> platform_verbs() {
@@ -185,7 +203,7 @@ Result<StepClients> clients_for(const ClientCall& step, const KafkaPlan& plan) {
   if (const auto form = check_form(step); !form) return form.error();
   if (step.verb == "produce") return workload_clients(ClientKind::producer, step.subject, plan);
   if (const auto position = check_position(step); !position) return position.error();
-  if (step.verb == "consume" || step.verb == "poll" || step.verb == "commit" || step.verb == "seek")
+  if (contains(std::array{"consume", "poll", "commit", "seek", "acknowledge"}, step.verb))
     return group_clients(step, plan);
   if (step.verb.ends_with("-transaction") || step.verb == "send-offsets")
     return transaction_clients(step, plan);
@@ -221,6 +239,10 @@ std::vector<std::string> usual_client_steps(const KafkaPlan& plan) {
     if (plan.groups_read_by_test.contains(group)) continue;
     add("poll", group);
     if (!copies_records(group, plan)) add("commit", group);
+  }
+  for (const auto& group : plan.sharer_groups) {
+    add("poll", group);
+    add("commit", group);
   }
   for (const auto& connector : plan.operations.names) {
     add("pause-connector", connector);

@@ -16,7 +16,7 @@ std::vector<std::string> platform_verbs();
 
 /// Who takes a step.
 struct StepClients {
-  enum class Kind : std::uint8_t { producer, consumer, sql, administrator };
+  enum class Kind : std::uint8_t { producer, consumer, sharer, sql, administrator };
   Kind kind = Kind::administrator;
   std::vector<std::size_t> numbers{};  // from 0, among the nodes of that kind
 

@@ -11,6 +11,7 @@
 #include "scenarios/kafka/views/clean_history.h"
 #include "scenarios/kafka/views/committed_offsets.h"
 #include "scenarios/kafka/views/quorum_view.h"
+#include "scenarios/platform/steps/share_states.h"
 #include "scenarios/platform/views/platform_sight.h"
 #include "scenarios/platform/views/replica_contents.h"
 #include "sim/base/ascii.h"
@@ -39,6 +40,7 @@ class PlatformStateView : public StateView {
   void on_fact(const sim::TraceEvent& event) {
     sight_.on_fact(event);
     kraft_.on_fact(event);
+    shares_.on_fact(event);
     databases_.on_fact(event);
     track_zookeeper(event);
     committed_.on_fact(event, *cluster_);
@@ -51,7 +53,7 @@ class PlatformStateView : public StateView {
     const bool is_notable = event.type->level >= sim::Level::info;
     are_tables_stale_ |= is_of_database || is_notable;
     if (is_of_database || is_notable || kind.starts_with("broker.") || kind.starts_with("group.") ||
-        event.as<connect::StatusWritten>() != nullptr)
+        kind.starts_with("share.") || event.as<connect::StatusWritten>() != nullptr)
       last_change_ = event.id;
   }
 
@@ -68,6 +70,7 @@ class PlatformStateView : public StateView {
       shown.clear();
       for (const auto& [partition, offset] : offsets) shown[to_string(partition)] = offset;
     }
+    state.share_groups = shares_.groups();
     state.connectors = sight_.connectors();
     if (std::exchange(are_tables_stale_, false)) update_tables(state);
   }
@@ -147,6 +150,7 @@ class PlatformStateView : public StateView {
   std::shared_ptr<const CleanHistory> history_;
   PlatformSight sight_;
   QuorumView kraft_;
+  ShareStates shares_;
   ledger::Databases databases_;
   ReplicaContents contents_;
   std::map<std::string, PlatformState::QuorumMember> zookeeper_;

@@ -160,6 +160,7 @@ bool KafkaWorld::load_done() const {
 }
 
 void KafkaWorld::healed(const std::set<std::string>& gone) {
+  healed_at_ = simulation_.now();
   operator_->restarts_now = plan_.operations.restarts_failed;
   operator_->treat_machines = [this](sim::Node& terminal) {
     cluster_.repair(terminal);
@@ -175,6 +176,7 @@ std::vector<DeadEnd> KafkaWorld::dead_ends() const {
   if (unready_) return {*unready_};
   if (auto storm = connect_.endless_rebalances(*this); !storm.empty()) return storm;
   if (auto late = connect_.delayed_rebalance(*this)) return std::move(*late);
+  const auto now = simulation_.now();
   auto all = find_dead_ends({.plan = plan_,
                              .view = cluster_.view(),
                              .logs = cluster_.permitted_losses()->logs(),
@@ -188,7 +190,8 @@ std::vector<DeadEnd> KafkaWorld::dead_ends() const {
                              .behind = cluster_.groups_behind(),
                              .gone = cluster_.gone(),
                              .captures = connect_.captures(),
-                             .pending = pending()});
+                             .pending = pending(),
+                             .since_healing = now - healed_at_.value_or(now)});
   std::ranges::move(stores_.dead_ends_of(connect_.pending()), std::inserter(all, all.begin()));
   std::ranges::move(connect_.missing_workers(), std::back_inserter(all));
   std::ranges::move(connect_.stuck_on_postgres(), std::back_inserter(all));
@@ -399,6 +402,10 @@ bool KafkaWorld::has_unused_writer() const {
   if (steps_) return steps_->has_unused_writer();
   return std::ranges::any_of(cluster_.producers(),
                              [](const auto& each) { return each->done_so_far == 0; });
+}
+
+void KafkaWorld::add_sharer(const std::shared_ptr<Progress>& member) const {
+  if (steps_) steps_->add_sharer(member);
 }
 
 ledger::Readers* KafkaWorld::readers() const { return &ledger_->readers(); }

@@ -58,6 +58,7 @@ class KafkaWorld : public ServersWorld, public SteppedWorld {
   std::vector<report::LinkStatus> links() const override;
   ledger::Readers* readers() const override;
   ledger::ShareReaders* share_readers() const override;
+  void add_sharer(const std::shared_ptr<Progress>& member) const override;
   Sight sight() const override;
   void add_picture_sources(PictureSources& sources) const override;
   std::shared_ptr<const StepResult> begin_step(const ClientCall& step) override;
@@ -90,6 +91,7 @@ class KafkaWorld : public ServersWorld, public SteppedWorld {
   std::shared_ptr<PlatformSight> status_ = std::make_shared<PlatformSight>();
   std::shared_ptr<OperatorProgress> operator_ = std::make_shared<OperatorProgress>();
   std::optional<DeadEnd> unready_;  // why no workload was started
+  std::optional<Instant> healed_at_;
   std::shared_ptr<std::string> failed_sql_ = std::make_shared<std::string>();  // of run-sql
   std::shared_ptr<ClusterOperations> operations_;
   std::shared_ptr<StepDispatch> steps_;  // null unless the run is stepped

@@ -11,6 +11,7 @@ namespace logquake::scenario {
 
 Loads StepDispatch::loads_of(StepClients::Kind kind) const {
   if (kind == StepClients::Kind::producer) return cluster_.producers();
+  if (kind == StepClients::Kind::sharer) return sharers_;
   return kind == StepClients::Kind::consumer ? cluster_.consumers() : stores_.clients();
 }
 
@@ -21,13 +22,34 @@ void StepDispatch::start_load() {
     leave_to_test(members_of(group, plan_).value());
 }
 
+void StepDispatch::add_sharer(const std::shared_ptr<Progress>& member) {
+  member->inbox = std::make_shared<ClientInbox>();
+  sharers_.push_back(member);
+}
+
 void StepDispatch::leave_to_test(const StepClients& members) const {
   for (const auto number : members.numbers)
-    cluster_.consumers().at(number)->inbox->is_read_by_test = true;
+    loads_of(members.kind).at(number)->inbox->is_read_by_test = true;
+}
+
+Status StepDispatch::aim_at_holders(ClientTask& task, StepClients& clients) const {
+  const auto record = position_in(task.step).value();
+  const auto& [partition, position] = *record.begin();
+  std::erase_if(clients.numbers, [&](std::size_t number) {
+    const auto& holds = sharers_.at(number)->inbox->holds;
+    return !holds || !holds(partition, position.offset.value());
+  });
+  task.positions = {{.offsets = record}};
+  if (!clients.numbers.empty()) return {};
+  return Error{ErrorCode::not_found,
+               format("no member of {} has offset {} of {} to acknowledge; that takes `consume` "
+                      "with share.acknowledgement.mode=explicit",
+                      task.step.subject, position.offset, partition)};
 }
 
 Status StepDispatch::aim(ClientTask& task, StepClients& clients) const {
   const auto& step = task.step;
+  if (step.verb == "acknowledge") return aim_at_holders(task, clients);
   const auto position = position_in(step);
   const bool sends_offsets = step.verb == "send-offsets";
   if (!position && !sends_offsets) return {};
@@ -61,8 +83,8 @@ std::shared_ptr<const StepResult> StepDispatch::begin(const ClientCall& step) {
   task->returns_unread = step.verb == "consume" && !plan_.has_former_defaults;
   if (task->returns_unread) leave_to_test(clients);
   if (step.verb == "poll") {
-    std::erase_if(clients.numbers, [this](std::size_t number) {
-      return cluster_.consumers().at(number)->inbox->is_read_by_test;
+    std::erase_if(clients.numbers, [members = loads_of(clients.kind)](std::size_t number) {
+      return members.at(number)->inbox->is_read_by_test;
     });
     if (clients.numbers.empty()) return std::make_shared<StepResult>();
   }
@@ -85,7 +107,7 @@ std::shared_ptr<const StepResult> StepDispatch::begin(const ClientCall& step) {
 
 void StepDispatch::set_working(bool is_working) {
   using enum StepClients::Kind;
-  for (const auto kind : {producer, consumer, sql}) {
+  for (const auto kind : {producer, consumer, sql, sharer}) {
     for (const auto& load : loads_of(kind)) load->inbox->set_working(is_working);
   }
 }

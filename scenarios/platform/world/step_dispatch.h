@@ -23,6 +23,7 @@ class StepDispatch {
 
   /// Call it once the clients exist.
   void start_load();
+  void add_sharer(const std::shared_ptr<Progress>& member);
   // As in SteppedWorld.
   std::shared_ptr<const StepResult> begin(const ClientCall& step);
   void set_working(bool is_working);
@@ -40,6 +41,8 @@ class StepDispatch {
   /// Gives the task its offsets, and leaves a step for one partition to the member that has it.
   /// Errors: not_found.
   Status aim(ClientTask& task, StepClients& clients) const;
+  /// Leaves `acknowledge` to the members that hold its record. Errors: not_found.
+  Status aim_at_holders(ClientTask& task, StepClients& clients) const;
   Loads writers() const;
   Loads loads_of(StepClients::Kind kind) const;
 
@@ -47,6 +50,7 @@ class StepDispatch {
   const KafkaPlan& plan_;
   const ClusterWorld& cluster_;
   const StoreWorlds& stores_;
+  Loads sharers_;
   AdministratorSteps administrator_{simulation_, plan_};
 };
 

@@ -32,6 +32,9 @@ class DrivenConsumer : public WorkloadConsumer, public DrivenClient {
   bool delivers_single_records = false;
 };
 
+class DrivenShareConsumer : public WorkloadShareConsumer, public DrivenClient {};
+
+std::shared_ptr<DrivenShareConsumer> driven_share_consumer(DriverProcess& driver);
 std::shared_ptr<DrivenProducer> driven_producer(sim::Node& node, DriverProcess& driver,
                                                 const kafka::ProducerConfig& config);
 std::shared_ptr<DrivenConsumer> driven_consumer(sim::Node& node, DriverProcess& driver,

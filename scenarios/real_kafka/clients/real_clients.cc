@@ -93,6 +93,8 @@ std::vector<ProgramPlan> client_programs(const KafkaPlan& plan, const InstalledC
     for (int member = 0; member < group.members; ++member)
       add("consumer", ++consumers, group.workload.library);
   }
+  for (int sharer = 1; sharer <= std::ssize(plan.sharer_groups); ++sharer)
+    add("sharer", sharer, "");
   return programs;
 }
 
@@ -142,6 +144,19 @@ class RealClients : public WorkloadClients {
     return consumer_;
   }
 
+  std::shared_ptr<WorkloadShareConsumer> share_consumer(
+      const kafka::Config& config, const std::vector<std::string>& topics) override {
+    const auto client = kafka::parse_share_consumer_config(config).value().consumer.client;
+    auto& driver = driver_for(false, client);
+    auto settings = settings_of(config, kafka::consumer_settings(), client);
+    for (const auto& [name, value] : config) {
+      if (name.starts_with("share.")) settings[name] = value;
+    }
+    share_consumer_ = driven_share_consumer(driver);
+    create(driver, "share-consumer", DriverWords().add(joined(topics, ",")), settings);
+    return share_consumer_;
+  }
+
  private:
   /// A client that replaces another one gets a new process.
   DriverProcess& driver_for(bool replaces, const kafka::ClientConfig& config) {
@@ -156,6 +171,7 @@ class RealClients : public WorkloadClients {
                                  [this](std::string_view verb, const DriverWords& words) {
                                    if (producer_) producer_->on_line(verb, words);
                                    if (consumer_) consumer_->on_line(verb, words);
+                                   if (share_consumer_) share_consumer_->on_line(verb, words);
                                  });
   }
 
@@ -208,6 +224,7 @@ class RealClients : public WorkloadClients {
   std::deque<DriverProcess> drivers_;  // The tasks of an ended one still refer to it.
   std::shared_ptr<DrivenProducer> producer_;
   std::shared_ptr<DrivenConsumer> consumer_;
+  std::shared_ptr<DrivenShareConsumer> share_consumer_;
   std::string client_;
   std::set<kafka::BrokerId> brokers_;
 };

@@ -1,5 +1,6 @@
 #include "scenarios/share/checkers/share_records.h"
 
+#include <algorithm>
 #include <map>
 #include <memory>
 #include <tuple>
@@ -98,7 +99,7 @@ class ShareRecordsChecker : public SelectiveChecker {
          at != leader.window.end() && at->first <= fact.last_offset; ++at) {
       auto& [offset, delivery] = *at;
       delivery.is_held = false;
-      if (is_at_limit && delivery.count < delivery.limit)
+      if (is_at_limit && delivery.count < std::min(delivery.limit, fact.delivery_limit))
         return findings.violation(
             "K-INV-102",
             Phrase("offset {} of {} was archived for share group {} after {} of {} deliveries",

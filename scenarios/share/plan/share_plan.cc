@@ -52,6 +52,7 @@ ShareWorkload read_share_workload(TableReader& table, const ClusterSettings& clu
   for (const auto& each : earlier) number += each.nodes.size();
   for (auto left = table.integer("members", 2, 1, 20); left > 0; --left)
     workload.nodes.push_back(format("sharer-{}", ++number));
+  if (table.choice("runtime", {"model", "real"}, "model") == "real") workload.real.emplace();
   workload.processing = table.duration("processing", 0s);
   workload.stay = table.duration("stay", 0s);
   workload.fails_every = table.integer("fails_every", 0, 0, 1'000'000);

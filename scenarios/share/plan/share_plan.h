@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -30,6 +31,7 @@ struct ShareWorkload {
   std::int64_t poison_every = 0;
   OnFailure on_failure{};
   bool commits_after_each_poll = false;
+  std::optional<RealLibrary> real{};
 
   const std::string& group() const { return consumer.consumer.group_id; }
 };

@@ -62,11 +62,13 @@ class ShareWorld : public World {
   void start_load() override {
     for (const auto& workload : workloads_) {
       auto& members = members_[workload.group()];
-      for (std::size_t at = 0; at < workload.nodes.size(); ++at)
+      for (std::size_t at = 0; at < workload.nodes.size(); ++at) {
         members.push_back(
             platform_.add_client("sharer", [&workload](sim::Node& node, Progress& progress) {
               run_share_member(node, workload, progress);
             }));
+        platform_.add_sharer(members.back());
+      }
     }
   }
   bool load_done() const override { return true; }

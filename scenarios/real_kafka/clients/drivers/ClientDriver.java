@@ -9,9 +9,11 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -29,6 +31,8 @@ public class ClientDriver {
   private PrintStream replies;
   private KafkaProducer<byte[], byte[]> producer;
   private KafkaConsumer<byte[], byte[]> consumer;
+  private Object sharer;
+  private final Map<String, ConsumerRecord<?, ?>> shared = new HashMap<>();  // of its last poll
 
   void say(String verb, Object... words) {
     var line = new StringBuilder(verb);
@@ -89,6 +93,41 @@ public class ClientDriver {
     });
   }
 
+  /** This uses reflection, because the driver must also compile against releases without share groups. */
+  private void share(String verb) throws ReflectiveOperationException {
+    var type = Class.forName("org.apache.kafka.clients.consumer.KafkaShareConsumer");
+    switch (verb) {
+      case "share-consumer" -> {
+        sharer = type.getConstructor(Map.class).newInstance(settings(1));
+        type.getMethod("subscribe", Collection.class).invoke(sharer, List.of(text(0).split(",")));
+      }
+      case "share-poll" -> {
+        var records = type.getMethod("poll", Duration.class).invoke(sharer, Duration.ofMillis(Long.parseLong(text(0))));
+        shared.clear();
+        for (var each : (Iterable<?>) records) {
+          var record = (ConsumerRecord<?, ?>) each;
+          var deliveries = (Optional<?>) ConsumerRecord.class.getMethod("deliveryCount").invoke(record);
+          shared.put(record.topic() + " " + record.partition() + " " + record.offset(), record);
+          say("share-record", record.topic(), record.partition(), record.offset(), record.key(), record.value(),
+              record.leaderEpoch().orElse(-1), deliveries.orElseThrow());
+        }
+      }
+      case "share-acknowledge" -> {
+        var kinds = Class.forName("org.apache.kafka.clients.consumer.AcknowledgeType");
+        var kind = kinds.getMethod("forId", byte.class).invoke(null, Byte.parseByte(text(3)));
+        type.getMethod("acknowledge", ConsumerRecord.class, kinds)
+            .invoke(sharer, shared.get(text(0) + " " + text(1) + " " + text(2)), kind);
+      }
+      case "share-commit" -> {
+        for (var result : ((Map<?, ?>) type.getMethod("commitSync").invoke(sharer)).values()) {
+          if (((Optional<?>) result).orElse(null) instanceof RuntimeException error) throw error;
+        }
+      }
+      case "share-close" -> type.getMethod("close").invoke(sharer);
+      default -> throw new IllegalArgumentException(verb);
+    }
+  }
+
   /** Returns the arguments of the reply. */
   Object[] execute(String verb) throws InterruptedException {
     switch (verb) {
@@ -111,7 +150,13 @@ public class ClientDriver {
           consumer.commitSync(offsets());
         }
       }
-      default -> throw new IllegalArgumentException(verb);
+      default -> {
+        try {
+          share(verb);
+        } catch (ReflectiveOperationException error) {
+          throw new IllegalStateException(verb, error);  // `causeOf` finds the library's own error in it.
+        }
+      }
     }
     return new Object[0];
   }
