@@ -118,8 +118,10 @@ Attacks::Attacks(Trial trial, const Observation& reference, Peers peers)
     trial_.restart_slot = std::max<Duration>(trial_.restart_slot,
                                              std::chrono::ceil<std::chrono::seconds>(last_restart));
   }
-  for (const auto& [name, program] : reference.programs)
+  for (const auto& [name, program] : reference.programs) {
     session_timeouts_[name] = program.session_timeout;
+    if (program.is_in_share_group) sharers_.insert(name);
+  }
 }
 
 bool Attacks::follows(std::size_t step, Step::Kind kind) const {

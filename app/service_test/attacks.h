@@ -2,6 +2,7 @@
 #pragma once
 
 #include <array>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -68,6 +69,7 @@ class Attacks {
   const Input& input() const { return trial_.plan.inputs.back(); }
   /// Whether the same program has taken such a step before.
   bool follows(std::size_t step, Step::Kind kind) const;
+  bool is_in_share_group(const std::string& program) const { return sharers_.contains(program); }
   Duration restart_slot() const { return trial_.restart_slot; }
   std::size_t steps_left_out() const { return left_out_; }
   /// Each fault that applies, at each step.
@@ -95,6 +97,7 @@ class Attacks {
   std::vector<Step> steps_;
   std::size_t left_out_ = 0;
   std::map<std::string, Duration> session_timeouts_;  // by program
+  std::set<std::string> sharers_;
 };
 
 }  // namespace logquake::scenario::service_test

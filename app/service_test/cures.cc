@@ -79,6 +79,7 @@ Cure cure_for(const Attacks& attacks, const StepFault& fault, const Deviation& f
     return fault.kind <= FaultKind::status_503 ? Cure::check_status : Cure::retry_transaction;
   if (is_error && !attacks.follows(fault.step, commit))
     return step.kind == produce ? Cure::await_and_do_not_skip : Cure::do_not_skip;
+  if (commits && attacks.is_in_share_group(step.program)) return Cure::acknowledge_later;
   if (commits && fault.kind == FaultKind::overtake && !attacks.follows(fault.step, commit))
     return Cure::commit_in_order;
   return commits ? Cure::commit_later : Cure::start_earliest;
@@ -132,6 +133,8 @@ std::string text_of(Cure cure) {
       return "await the send, and " + text_of(Cure::do_not_skip);
     case Cure::commit_later:
       return "commit later: commit the offset yourself, when the last write is acknowledged";
+    case Cure::acknowledge_later:
+      return "accept the record later: when its last write is acknowledged";
     case Cure::start_earliest:
       return "no offset commit reached Kafka between two inputs: commit after the last write, and "
              "start at the earliest offset without one";

@@ -27,6 +27,7 @@ enum class Cure : std::uint8_t {
   do_not_skip,
   await_and_do_not_skip,
   commit_later,
+  acknowledge_later,
   start_earliest,
   retry_until_known,
   no_fallback,

@@ -84,6 +84,13 @@ void attack_first_assignments(AttackLog& log, const Attacks& attacks, const Tria
       run(*trial,
           format("{} is killed at its first start, before its group's first commit", fetch.program),
           true);
+    if (calm.programs.at(fetch.program).is_in_share_group) {
+      add_once(log.result.not_checked,
+               format("a late first assignment of {}: the brokers' share.auto.offset.reset decides "
+                      "what a share group skips",
+                      fetch.program));
+      continue;
+    }
     if (is_prepared) {
       add_once(log.result.not_checked,
                format("a late first assignment of {}: it would also hit the preparation",

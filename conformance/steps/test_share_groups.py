@@ -4,6 +4,7 @@ import os
 import shutil
 import sys
 
+import logquake
 import pytest
 from conftest import HERE, LOGQUAKE, run
 
@@ -12,6 +13,18 @@ KILLED_LEADER = 'fault=[{ at = "9s", process_crash = { node = "leader-of:jobs-0"
 KILLED_WORKER = """fault=[
     { at = "9s", invoke = { action = "fail-requests", argument = "Produce error=NOT_ENOUGH_REPLICAS topic=results for=4s" } },
     { at = "12s", process_crash = { node = "all worker" } }]"""
+
+SERVICE = """
+topic = [{{ name = "jobs" }}, {{ name = "results" }}]
+[cluster]
+properties = "default.replication.factor=3\\nmin.insync.replicas=2"
+[[program]]
+name = "worker"
+command = {command}
+copies = 1
+[test]
+samples = ['jobs={{"id": 1}}']
+"""
 
 
 @pytest.fixture
@@ -39,3 +52,22 @@ def test_a_killed_worker_loses_only_what_it_accepted_first(result_of):
     result = result_of(KILLED_WORKER, 'program.0.command=["python3", "share_worker.py", "accepts-first"]')
     assert result["verdict"] == "violated"
     assert "share group workers accepted them" in result["violations"][0]["message"]
+
+
+@pytest.mark.parametrize(("arguments", "verdict"), [([], "passed"), (["accepts-first"], "violated")])
+def test_the_service_test_finds_an_early_accept(result_of, tmp_path, arguments, verdict):
+    (tmp_path / "service.toml").write_text(SERVICE.format(command=json.dumps(["python3", "share_worker.py", *arguments])))
+    done = run(LOGQUAKE, "test", "service.toml", "--allow-programs", "--seeds", "1..1", "--format", "json")
+    result = json.loads(done.stdout)
+    assert result["verdict"] == verdict, done.stdout
+    assert {each["cure"].partition(":")[0] for each in result["findings"]} == {"accept the record later" for _ in arguments}
+
+
+def test_the_test_takes_the_steps_of_a_share_group(tmp_path):
+    shutil.copy(HERE / "share_steps.toml", tmp_path)
+    with logquake.SteppedRun(tmp_path / "share_steps.toml", seed=1) as stepped:
+        stepped.produce("jobs", value="first")
+        assert [each.value for each in stepped.consume("workers").records] == ["first"]
+        assert stepped.acknowledge("workers", "jobs-0", 0, "release") and stepped.commit("workers")
+        record, = stepped.state().share_groups["workers"].partitions["jobs-0"].records
+        assert (record.state, record.deliveries) == ("available", 1)

@@ -23,6 +23,7 @@ logquake_library(program_traffic
     views/graceful_handovers.cc
     views/seen_clients.cc
     wire/kafka_observer.cc
+    wire/share_traffic.cc
     wire/sql_observer.cc
     world/catch_up.cc
     world/traffic_world.cc

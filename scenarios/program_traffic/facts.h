@@ -148,6 +148,38 @@ struct CommitFailed {
   }
 };
 
+struct ShareJoining {
+  static constexpr std::string_view kind = "traffic.share-joining";
+  static constexpr sim::Level level = sim::Level::debug;
+  std::string program{};
+  std::string group{};
+  std::vector<std::string> topics{};
+  LOGQUAKE_FIELDS(program, group, topics);
+  std::string sentence() const { return format("asks to join share group {}", group); }
+};
+
+/// A connection has the first answer to its ShareFetch of a partition, so the group's start is fixed.
+struct ShareFetchStarted {
+  static constexpr std::string_view kind = "traffic.share-fetch-started";
+  static constexpr sim::Level level = sim::Level::debug;
+  std::string program{};
+  kafka::TopicPartition partition{};
+  LOGQUAKE_FIELDS(program, partition);
+  std::string sentence() const {
+    return format("starts to fetch {} for its share group", partition);
+  }
+};
+
+struct AcknowledgementSent {
+  static constexpr std::string_view kind = "traffic.acknowledgement-sent";
+  static constexpr sim::Level level = sim::Level::debug;
+  std::string program{};
+  kafka::TopicPartition partition{};
+  std::string request{};  // "ShareFetch" or "ShareAcknowledge"
+  LOGQUAKE_FIELDS(program, partition, request);
+  std::string sentence() const { return format("acknowledges records of {}", partition); }
+};
+
 struct ProduceSent {
   static constexpr std::string_view kind = "traffic.produce-sent";
   static constexpr sim::Level level = sim::Level::debug;
@@ -270,7 +302,8 @@ struct SqlCommitted {
 /// All that this file declares.
 using Facts =
     sim::FactList<Connected, Joining, Assigned, OffsetFetched, FetchStarted, Fetched, CommitSent,
-                  CommitAcknowledged, CommitFailed, ProduceSent, ProduceAcknowledged, ProduceFailed,
+                  CommitAcknowledged, CommitFailed, ShareJoining, ShareFetchStarted,
+                  AcknowledgementSent, ProduceSent, ProduceAcknowledged, ProduceFailed,
                   TransactionEnded, AdminRequestSent, SqlRead, SqlWritten, SqlCommitted>;
 
 }  // namespace logquake::scenario::traffic

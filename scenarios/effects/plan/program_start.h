@@ -47,14 +47,15 @@ struct ProgramStart {
   PrintedError last_error{};
   std::map<std::uint16_t, std::string> openapi{};  // by port
   Duration session_timeout{};                      // zero without a group
-  bool has_finished = false;                       // with exit code 0
+  bool is_in_share_group = false;
+  bool has_finished = false;  // with exit code 0
   std::int64_t sends = 0;
   std::int64_t lines = 0;
   std::map<std::string, std::string>
       logins{};  // of a Redis server: the passwords that it got, by user
   LOGQUAKE_FIELDS(ports, consumed, fetched, produced, obstacles, breakdown, files, errors,
                   failed_exits, last_line, openapi, session_timeout, has_finished, logins, sends,
-                  lines, last_error, http_ports, missed_hosts);
+                  lines, last_error, http_ports, missed_hosts, is_in_share_group);
 
   /// A debugger's or a JMX port takes no request. If no port has answered, each may be the right one.
   const std::vector<std::uint16_t>& request_ports() const {

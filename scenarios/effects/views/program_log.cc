@@ -163,6 +163,9 @@ void ProgramLog::note_kafka(const sim::TraceEvent& event, Step step) {
     step.topic = commit->partition.topic;
     add(step, Step::Kind::commit,
         format("{}OffsetCommit of {}", commit->is_transactional ? "Txn" : "", step.topic));
+  } else if (const auto* sent = event.as<traffic::AcknowledgementSent>()) {
+    step.topic = sent->partition.topic;
+    add(step, Step::Kind::commit, format("{} that acknowledges {}", sent->request, step.topic));
   }
 }
 

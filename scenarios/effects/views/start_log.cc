@@ -56,6 +56,12 @@ void note_start(const sim::TraceEvent& event, Duration at, const ProgramPlan& pl
   } else if (const auto* fetch = event.as<traffic::FetchStarted>()) {
     add_once(program.consumed, fetch->partition.topic);
     add_once(program.fetched, fetch->partition.topic);
+  } else if (const auto* sharing = event.as<traffic::ShareJoining>()) {
+    for (const auto& topic : sharing->topics) add_once(program.consumed, topic);
+    program.session_timeout = 45s;  // A lock expires sooner.
+    program.is_in_share_group = true;
+  } else if (const auto* share = event.as<traffic::ShareFetchStarted>()) {
+    add_once(program.fetched, share->partition.topic);
   } else if (const auto* produce = event.as<traffic::ProduceSent>()) {
     program.sends += produce->records;
     add_once(program.produced, produce->partition.topic);

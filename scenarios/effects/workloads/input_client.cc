@@ -92,6 +92,8 @@ void InputClient::explore() {
       [&programs] {
         return std::ranges::all_of(programs, [](const auto& each) {
           const auto& start = each.second;
+          // A share group assigns a partition only after some heartbeats.
+          if (start.is_in_share_group) return !start.fetched.empty();
           return !start.ports.empty() || !start.consumed.empty() || !start.produced.empty() ||
                  start.has_finished;
         });

@@ -32,11 +32,11 @@ void Activity::on_fact(const sim::TraceEvent& event) {
 
 void Activity::on_traffic(const Process& process, const sim::TraceEvent& event) {
   auto& state = machines_[process.machine];
-  if (event.as<Joining>() != nullptr || event.as<FetchStarted>() != nullptr ||
-      event.as<ProduceSent>() != nullptr || event.as<SqlWritten>() != nullptr)
+  const bool consumes = event.as<Joining>() != nullptr || event.as<FetchStarted>() != nullptr ||
+                        event.as<ShareJoining>() != nullptr;
+  if (consumes || event.as<ProduceSent>() != nullptr || event.as<SqlWritten>() != nullptr)
     data_clients_.insert(process.program);
-  if (event.as<Joining>() != nullptr || event.as<FetchStarted>() != nullptr)
-    consumers_.insert(process.program);
+  if (consumes) consumers_.insert(process.program);
   const auto* exited = event.as<ProgramExited>();
   if (event.as<ProgramStarted>() != nullptr || exited != nullptr) {
     if (exited != nullptr && exited->code == 0 && !exited->was_stopped)

@@ -21,6 +21,7 @@
 #include "models/protocol/wire/record_batch.h"
 #include "scenarios/program_traffic/facts.h"
 #include "scenarios/program_traffic/wire/observer.h"
+#include "scenarios/program_traffic/wire/share_traffic.h"
 #include "scenarios/user_programs/workloads/start_up_facts.h"
 
 namespace logquake::scenario::traffic {
@@ -108,6 +109,8 @@ class KafkaObserver : public Observer {
     } else if (const auto* beat = body.as<kafka::ConsumerGroupHeartbeatRequest>()) {
       if (beat->subscribed_topic_names && beat->member_epoch >= 0)
         record(passage, Joining{{}, beat->group_id, *beat->subscribed_topic_names});
+    } else {
+      shares_.on_request(body, passage);
     }
     unanswered_.push_back(body);
   }
@@ -119,6 +122,7 @@ class KafkaObserver : public Observer {
              kafka::TxnOffsetCommitRequest, kafka::OffsetFetchRequest, kafka::SyncGroupRequest,
              kafka::ConsumerGroupHeartbeatRequest, kafka::EndTxnRequest>(unanswered_.front(),
                                                                          response->body, passage);
+    shares_.on_response(response->body, passage);
     unanswered_.pop_front();
   }
 
@@ -272,6 +276,7 @@ class KafkaObserver : public Observer {
 
   std::deque<sim::Payload> unanswered_;  // a broker answers in order
   std::map<kafka::TopicPartition, Position> positions_;
+  ShareTraffic shares_;
 };
 
 }  // namespace

@@ -33,14 +33,6 @@ class Observer : public Interpreter {
 
   bool awaits_answer() const final { return inner_->awaits_answer(); }
 
- protected:
-  virtual void on_request(const sim::Payload& message, Passage& passage) = 0;
-  virtual void on_response(const sim::Payload& message, Passage& passage) = 0;
-
-  const std::string& server() const { return *server_; }
-  /// Expires when the connection is closed.
-  std::weak_ptr<const void> while_open() const { return server_; }
-
   /// Fills in `program`, which is the group of the machine.
   template <class Fact>
   static void record(Passage& passage, Fact fact) {
@@ -49,6 +41,14 @@ class Observer : public Interpreter {
       node.record(fact);
     });
   }
+
+ protected:
+  virtual void on_request(const sim::Payload& message, Passage& passage) = 0;
+  virtual void on_response(const sim::Payload& message, Passage& passage) = 0;
+
+  const std::string& server() const { return *server_; }
+  /// Expires when the connection is closed.
+  std::weak_ptr<const void> while_open() const { return server_; }
 
  private:
   void on_requests_from(std::size_t first, Passage& passage) {

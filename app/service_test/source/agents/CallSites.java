@@ -20,6 +20,8 @@ public final class CallSites implements ClassFileTransformer {
     {"org/apache/kafka/clients/producer/KafkaProducer", "doSend", "send"},
     {"org/apache/kafka/clients/consumer/KafkaConsumer", "commitSync|commitAsync", "commit"},
     {"org/apache/kafka/clients/consumer/KafkaConsumer", "subscribe", "subscribe"},
+    {"org/apache/kafka/clients/consumer/KafkaShareConsumer", "acknowledge|commitSync|commitAsync", "commit"},
+    {"org/apache/kafka/clients/consumer/KafkaShareConsumer", "subscribe", "subscribe"},
     {"org/hibernate/internal/SessionImpl", "persist|merge|remove|save|saveOrUpdate", "store"},
     {"io/lettuce/core/RedisChannelHandler", "dispatch", "call"},
     {"jdk/internal/net/http/HttpClientImpl", "send|sendAsync", "call"},

@@ -14,7 +14,7 @@ from typing import Any
 
 SENDS = {"produce", "produce_batch", "send", "send_and_wait", "send_batch"}
 OTHERS = {"commit": "commit", "commit_async": "commit", "store_offsets": "commit", "commit_transaction": "commit",
-          "subscribe": "subscribe"}
+          "commit_sync": "commit", "acknowledge": "commit", "subscribe": "subscribe"}
 HERE = os.path.dirname(__file__)
 LIBRARIES = (HERE, "<", sysconfig.get_path("stdlib"))
 last_line = ""
