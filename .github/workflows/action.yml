@@ -9,8 +9,8 @@ jobs:
     container: debian:12
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates
-      - uses: actions/checkout@v4
-      - uses: mamba-org/setup-micromamba@v2  # for GCC 16 and CMake 4.4
+      - uses: actions/checkout@v7
+      - uses: mamba-org/setup-micromamba@v3  # for GCC 16 and CMake 4.4
         with: {init-shell: none}
       - uses: ./
         with:

@@ -1,10 +1,10 @@
-# Publishes the playground to GitHub Pages. Set Settings > Pages > Source to "GitHub Actions" first.
+# Publishes the playground and the manual to GitHub Pages. Set Settings > Pages > Source to "GitHub Actions" first.
 # It runs on the default branch, because the environment github-pages refuses tags unless a rule allows them.
 name: playground
 on:
   push:
     branches: [main]
-    paths: [CHANGELOG.md, .github/workflows/playground.yml]
+    paths: [CHANGELOG.md, docs/**, .github/workflows/playground.yml]
   workflow_dispatch:
 permissions:
   contents: read
@@ -30,12 +30,15 @@ jobs:
     container:
       image: debian:12
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates git
-      - uses: actions/checkout@v4
-      - uses: mamba-org/setup-micromamba@v2
+      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates git maven
+      - uses: actions/checkout@v7
+      - uses: mamba-org/setup-micromamba@v3
         with: {init-shell: none}
+      - uses: actions/setup-python@v7  # These two build the manual.
+      - uses: actions/setup-java@v5
+        with: {distribution: temurin, java-version: '25'}
       - run: ./playground
-      - uses: actions/upload-pages-artifact@v3
+      - uses: actions/upload-pages-artifact@v5
         with: {path: build/site}
   publish:
     needs: build
@@ -48,4 +51,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

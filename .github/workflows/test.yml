@@ -20,20 +20,20 @@ jobs:
       CCACHE_MAXSIZE: 2G
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates git zstd
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with: {fetch-depth: 0}  # lint starts at the commit in .ci/linted
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/cache@v4
+      - uses: actions/cache@v6
         with:
           path: /var/cache/logquake-ccache
           key: ccache-${{ github.sha }}
           restore-keys: ccache-
-      - uses: mamba-org/setup-micromamba@v2  # for GCC 16 and CMake 4.4
+      - uses: mamba-org/setup-micromamba@v3  # for GCC 16 and CMake 4.4
         with: {init-shell: none}
-      - uses: actions/setup-python@v6
+      - uses: actions/setup-python@v7
       - uses: actions/setup-java@v5
         with: {distribution: temurin, java-version: '25'}
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with: {node-version: '26'}
       - uses: actions/setup-go@v6
         with: {go-version: '1.27'}

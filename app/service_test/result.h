@@ -137,5 +137,7 @@ std::string html_of(const TestResult& result);
 std::string sarif_of(const TestResult& result);
 /// For JUnit, Markdown and annotations: a case for each input.
 report::CampaignSummary summary_of(const TestResult& result);
+/// Its case `verdict` fails unless the test has passed.
+std::string junit_of(const TestResult& result);
 
 }  // namespace logquake::scenario::service_test

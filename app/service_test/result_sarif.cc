@@ -20,6 +20,20 @@ std::string uri_of(const std::string& path) {
   return uri;
 }
 
+/// GitHub's code scanning requires all three texts.
+OrderedJson rule_for(const std::string& id, const std::string& name) {
+  OrderedJson rule{{"id", id}};
+  rule["shortDescription"]["text"] = "Delivery bug: " + name;
+  rule["fullDescription"]["text"] = format(
+      "Under an injected fault or a race, an input of the service ends otherwise than without "
+      "one: {}.",
+      name);
+  rule["help"]["text"] =
+      "The message names the fault and the fix. test.html shows the run, and `logquake test "
+      "--accept N` accepts an outcome that is intended.";
+  return rule;
+}
+
 OrderedJson location_in(const SourceLine& source) {
   OrderedJson location;
   location["physicalLocation"]["artifactLocation"]["uri"] = uri_of(source.file);
@@ -39,7 +53,7 @@ std::string sarif_of(const TestResult& result) {
     const auto id = config::replaced(name, " ", "-");
     if (!contains(ids, id)) {
       ids.push_back(id);
-      rules.push_back({{"id", id}, {"shortDescription", {{"text", "Delivery bug: " + name}}}});
+      rules.push_back(rule_for(id, name));
     }
     const auto text = format("{}: {}: {}.{}", title_of(each), each.fault, each.state,
                              each.cure.empty() ? "" : format(" Fix: {}.", each.cure));

@@ -6,6 +6,7 @@
 #include "harness/document/json_fields.h"
 #include "harness/document/patterns.h"
 #include "reports/deviation.h"
+#include "reports/machine/junit_report.h"
 #include "reports/plain_text.h"
 #include "sim/base/ascii.h"
 #include "sim/base/contains.h"
@@ -161,6 +162,15 @@ report::CampaignSummary summary_of(const TestResult& result) {
   for (const auto& each : result.remarks) own.caveats.push_back("Remark: " + each);
   for (const auto& each : result.not_checked) own.caveats.push_back("Not checked: " + each);
   return {.title = "test", .scenarios = {own}, .headline = {result.headline}};
+}
+
+std::string junit_of(const TestResult& result) {
+  auto summary = summary_of(result);
+  if (!result.findings.empty())
+    summary.scenarios.front().failures.push_back({"verdict", result.headline, result.verdict, 1, 1,
+                                                  result.headline, "",
+                                                  result.findings.front().replay});
+  return report::junit_report(summary);
 }
 
 }  // namespace logquake::scenario::service_test

@@ -21,7 +21,6 @@
 #include "harness/inspect/run_directory.h"
 #include "harness/run/failure.h"
 #include "harness/run/runner.h"
-#include "reports/machine/junit_report.h"
 #include "reports/machine/markdown_summary.h"
 #include "reports/plain_text.h"
 #include "sim/base/contains.h"
@@ -138,7 +137,7 @@ int publish(const TestResult& result, std::vector<NamedFile> files, const Destin
   files.insert(files.end(), {{"test.json", json},
                              {"test.html", html_of(result)},
                              {"test.sarif", sarif_of(result)},
-                             {"junit.xml", report::junit_report(summary)},
+                             {"junit.xml", junit_of(result)},
                              {"summary.md", report::markdown_summary(summary)}});
   if (const auto kept = write_directory(destination.path(), files); !kept)
     return harness_trouble(kept.error().message);

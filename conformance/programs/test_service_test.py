@@ -167,6 +167,7 @@ def test_each_finding_replays_and_is_in_junit(lossy: Project) -> None:
         printed = lossy.cli(*shlex.split(finding["replay"])[1:], code=1)
         assert finding["state"] in " ".join(printed.split())
         assert finding["replay"] in junit
+    assert ElementTree.parse(lossy.folder / "out/junit.xml").find(".//testcase[@name='verdict']/failure") is not None
 
 
 @pytest.mark.parametrize("command", [["run"], ["hunt", "--seeds=1..2", "--jobs=1", "--no-run-pages"]])
