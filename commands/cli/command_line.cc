@@ -168,8 +168,12 @@ int parse_and_run(int argc, char** argv, const Catalog& catalog, std::string_vie
     print_error(format("logquake: warning: {}\n", warning));
   }
   if (argc == 1) {
-    print(app.help());
+    print(short_help(catalog));
     return exit_bad_input;
+  }
+  if (const std::string_view first = argv[1]; first == "--help" || first == "-h") {
+    print(argc == 2 ? short_help(catalog) : app.help());
+    return told(0);
   }
   argc = take_program(argc, argv, settings);
   try {

@@ -11,6 +11,7 @@
 #include <nlohmann/json.hpp>
 
 #include "commands/cli/command_line_testing.h"
+#include "commands/cli/command_table.h"
 #include "commands/cli/settings.h"
 
 namespace logquake::scenario::command_line_test {
@@ -332,6 +333,13 @@ TEST_F(CommandLine, TeachesInItsHelp) {
     EXPECT_NE(answer.out.find("Example"), std::string::npos) << command;
   }
   EXPECT_NE(ask({"--help"}).out.find("logquake hunt gossip"), std::string::npos);
+}
+
+TEST_F(CommandLine, FitsItsHelpOnAScreenAndListsEveryCommandOnRequest) {
+  EXPECT_LE(std::ranges::count(ask({"--help"}).out, '\n'), 24);
+  const auto all = ask({"--help", "all"}).out;
+  for (const auto& command : all_commands())
+    EXPECT_NE(all.find(format("\n  {} ", command.name)), std::string::npos) << command.name;
 }
 
 TEST_F(CommandLine, HasNoKafkaExamplesWithoutTheKafkaPlugin) {

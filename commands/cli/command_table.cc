@@ -153,7 +153,7 @@ const std::vector<Command>& all_commands() {
        .run = check_command,
        .operands = {{"SCENARIO", "a library scenario, or the path of a scenario file", required,
                      Completes::scenarios}},
-       .flags = {"seed", "set", "defect", "forbid", "allow", "format"},
+       .flags = {"seed", "set", "defect", "forbid", "allow", "format", "full"},
        .examples = {{"check {scenario} --seed 7"}, {"check ./mine.toml --set length=30s"}}},
       {.name = "run",
        .group = runs_group,
@@ -222,6 +222,7 @@ const std::vector<Command>& all_commands() {
        .flags = {"out", "format", "require-probes", "annotations", "coverage"},
        .examples = {{"merge part-0 part-1 part-2 --out whole"}}},
       {.name = "report",
+       .group = study_group,
        .about = "Print the report of a stored run or hunt, and regenerate its HTML page",
        .run = report_command,
        .operands = {{"DIRECTORY", "the directory of a run or a hunt; default: store/latest",
@@ -426,9 +427,8 @@ const std::vector<Command>& all_commands() {
        .run = schema_command,
        .operands = {{"NAME", "the schema to print; default: list the names", optional,
                      Completes::schemas}},
-       .notes = "There are schemas for result.json, advice.json, confirm.json, trace.jsonl, "
-                "messages.jsonl, "
-                "hunt.json, hunt.jsonl "
+       .notes = "There are schemas for result.json, test.json, advice.json, confirm.json, "
+                "trace.jsonl, messages.jsonl, hunt.json, hunt.jsonl "
                 "and exam.json, and for the output of `replay --around`, `diff` and `regressions`.",
        .examples = {{"schema result"}}},
       {.name = "completion",

@@ -324,7 +324,7 @@ constexpr auto flag_table = std::to_array<Flag>({
     {"full", "", "print every detail, and shorten no line", &Settings::full},
     offering("en ko",
              {"lang", "LANGUAGE",
-              "en or ko; the choice is remembered; default: from LC_ALL, LC_MESSAGES or LANG",
+              "en or ko; a lesson remembers the choice; default: from LC_ALL, LC_MESSAGES or LANG",
               &Settings::lang}),
     {"answer", "LETTER", "your prediction, for use without a terminal", &Settings::answer},
     {"check", "", "run your file and report whether the lesson is solved", &Settings::check},

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <iterator>
 
 #include "commands/cli/scenario_systems.h"
 #include "reports/plain_text.h"
@@ -36,6 +37,28 @@ ExampleScenarios example_scenarios(const Catalog& catalog) {
 void fill_placeholder(std::string& line, std::string_view placeholder, const std::string& value) {
   if (const auto at = line.find(placeholder); at != std::string::npos)
     line.replace(at, placeholder.size(), value);
+}
+
+struct Use {
+  std::string_view title;
+  std::vector<CommandExample> examples;
+};
+
+std::vector<Use> main_uses() {
+  return {{"Inject faults, and shrink what fails",
+           {{"list", "the scenario library"},
+            {"run {scenario}", "one run, with its timeline and an HTML report"},
+            {"hunt {swarm}", "100 seeds, with the failures grouped"},
+            {"shrink store/latest", "reduce a failing run to its essentials"},
+            {"replay store/latest", "repeat the last run exactly"}}},
+          {"Test your own pipeline and code, also in CI",
+           {{"init", "a scenario from your compose file, connectors and SQL", true},
+            {"advise logquake.toml", "the settings that lose data, and what to change", true},
+            {"test --allow-programs", "faults at each step of your service", true},
+            {"serve", "a simulated platform for your test suite, kcat and curl", true}}},
+          {"Learn quorums and CDC",
+           {{"lesson", "predict a failure, watch it, fix it", true},
+            {"play", "the playground and the lessons in your browser", true}}}};
 }
 
 std::string help_paragraph(std::string_view text) { return report::wrapped(text, help_width, ""); }
@@ -81,15 +104,9 @@ std::vector<std::string> program_description(const Catalog& catalog) {
 }
 
 std::vector<CommandExample> first_examples() {
-  return {{"run {scenario}", "one run, with its timeline and an HTML report"},
-          {"shrink store/latest", "reduce a failing run to its essentials"},
-          {"replay store/latest", "repeat the last run exactly"},
-          {"hunt {swarm}", "100 seeds, with the failures grouped"},
-          {"list", "the scenario library"},
-          {"init", "a scenario from your compose file, connectors and SQL", true},
-          {"hunt logquake.toml --forbid loss,duplicates", "", true},
-          {"serve", "a simulated platform for kcat, mariadb and curl", true},
-          {"lesson", "predict a failure, watch it, fix it", true}};
+  std::vector<CommandExample> all;
+  for (const auto& use : main_uses()) std::ranges::copy(use.examples, std::back_inserter(all));
+  return all;
 }
 
 std::vector<HelpTerm> exit_code_terms() {
@@ -128,6 +145,18 @@ std::string help_column(std::string_view text) {
   return report::wrapped(text, help_width - help_indent, "");
 }
 
+std::string short_help(const Catalog& catalog) {
+  auto text = format("{}: {}\n", program_name(catalog), program_summary(catalog));
+  for (const auto& [title, examples] : main_uses()) {
+    if (const auto lines = example_lines(examples, catalog); !lines.empty())
+      text += format("\n{}:\n  {}\n", title, joined(lines, "\n  "));
+  }
+  return text + format(
+                    "\n`{0} COMMAND --help` explains a command.\n"
+                    "`{0} --help all` lists all commands and the exit codes.\n",
+                    program_name(catalog));
+}
+
 std::string help_header(const Catalog& catalog) {
   auto text = format("{}: {}\n", program_name(catalog), program_summary(catalog));
   for (const auto& paragraph : program_description(catalog))
@@ -136,9 +165,7 @@ std::string help_header(const Catalog& catalog) {
 }
 
 std::string help_footer(const Catalog& catalog) {
-  return format("Examples:\n  {}\n\nExit codes:\n{}\n\n{}",
-                joined(example_lines(first_examples(), catalog), "\n  "),
-                help_table(exit_code_terms()),
+  return format("Exit codes:\n{}\n\n{}", help_table(exit_code_terms()),
                 help_paragraph(format(
                     "Options can also be set in the environment: --check-determinism is "
                     "LOGQUAKE_CHECK_DETERMINISM. LOGQUAKE_LIBRARY adds a folder of scenarios. For "

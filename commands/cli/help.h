@@ -24,7 +24,9 @@ std::vector<std::string> example_lines(const std::vector<CommandExample>& exampl
 
 /// Wraps a description for the right-hand column of --help.
 std::string help_column(std::string_view text);
-/// What --help prints above and below the list of commands.
+/// What --help prints: the main uses, on one screen.
+std::string short_help(const Catalog& catalog);
+/// What `--help all` prints above and below the list of commands.
 std::string help_header(const Catalog& catalog);
 std::string help_footer(const Catalog& catalog);
 /// What --help prints below a command's options.

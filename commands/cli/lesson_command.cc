@@ -69,8 +69,7 @@ class Lecture {
         language_(language),
         jobs_(jobs) {}
 
-  int tell_shelf(const std::vector<Exercise>& exercises) {
-    if (!settings_.lang.empty() && !remember()) return exit_harness_trouble;
+  int tell_shelf(const std::vector<Exercise>& exercises) const {
     print(told_shelf(shelf_, progress_, language_));
     return list_exercises(exercises, language_);
   }
@@ -81,6 +80,7 @@ class Lecture {
   }
 
   int take(const ShelvedLesson& lesson) {
+    if (!settings_.lang.empty() && !remember()) return exit_harness_trouble;
     const auto places = LessonPlaces::of(lesson);
     if (settings_.check) return check(lesson, places);
     if (settings_.hint) {

@@ -34,7 +34,8 @@ class LessonCommand : public testing::CommandLineTest {
               ")\n\n";
     };
     step({"lesson", "--lang", language});
-    step({"lesson", "5", "--check"});
+    EXPECT_FALSE(std::filesystem::exists("lessons"));
+    step({"lesson", "5", "--check", "--lang", language});
     step({"lesson", "5"});
     step({"lesson", "5", "--answer", "a"});
     step({"lesson", "5", "--check"});

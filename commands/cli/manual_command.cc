@@ -196,7 +196,8 @@ int manual_command(const Settings& settings, const Catalog& catalog) {
   page.section("Description");
   for (const auto& paragraph : program_description(catalog)) page.paragraph(paragraph);
   page.table("Option",
-             {{"-h, --help", "print the help of the program or of a command"},
+             {{"-h, --help",
+               "print the main uses, or the help of a command; `--help all` lists all commands"},
               {"--version", "print the version and, if known, the commit it was built from"}});
   page.section("Examples");
   page.code(example_lines(first_examples(), catalog));

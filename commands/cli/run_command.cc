@@ -332,8 +332,10 @@ int check_command(const Settings& settings, const Catalog& catalog) {
   print(report::pipeline_text(pipeline_of(of_seed ? *of_seed : *scenario)));
   constexpr std::size_t columns = 106;  // chosen: with its indent as wide as reports
   auto promises =
-      format("{} will run:", report::counted(std::ssize(scenario->checkers), "checker"));
-  for (const auto& checker : scenario->checkers) promises += " " + checker.name;
+      format("{} will run{}", report::counted(std::ssize(scenario->checkers), "checker"),
+             settings.full ? ":" : "; --full lists them");
+  for (const auto& checker : scenario->checkers)
+    promises += settings.full ? " " + checker.name : "";
   print("  " + report::wrapped(promises, columns, "    "));
   const auto settings_drawn = drawn_settings(scenario->swarm, seed);
   if (!settings_drawn.empty()) print(format("\n  settings of seed {}:", seed));
