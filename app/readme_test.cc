@@ -15,6 +15,7 @@
 
 #include "app/init/init.h"
 #include "commands/cli/command_line_testing.h"
+#include "harness/document/patterns.h"
 #include "harness/run/runner.h"
 #include "scenarios/kits/services_kit.h"
 #include "scenarios/platform/kafka_kit.h"
@@ -122,6 +123,11 @@ class PageExamples : public testing::CommandLineTest {
       return std::filesystem::copy(checkout / words.at(words.size() - 2), words.back(),
                                    std::filesystem::copy_options::recursive);
     }
+    if (program == "sed") {  // sed -i s/OLD/NEW/ FILE, with plain texts
+      const auto pattern = config::captured(words.at(1), "^s/(.*?)/");
+      const auto text = config::captured(words.at(1), "/([^/]*)/$");
+      return write(words.at(2), config::replaced(testing::content_of(words.at(2)), pattern, text));
+    }
     ASSERT_EQ(program, "logquake");
 
     const auto answer = ask(words);
@@ -157,12 +163,23 @@ TEST_F(PageExamples, TheReadmesRunHasItsFinalResult) {
 }
 
 TEST_F(PageExamples, FirstRun) { run_page("docs/first-run.md"); }
+TEST_F(PageExamples, ClassTutorial) { run_page("docs/class-tutorial.md"); }
+TEST_F(PageExamples, KoreanClassTutorial) { run_page("docs/class-tutorial.ko.md"); }
 TEST_F(PageExamples, YourPipeline) { run_page("docs/your-pipeline.md"); }
 TEST_F(PageExamples, CompareConfigurations) { run_page("docs/compare-configurations.md"); }
 TEST_F(PageExamples, Debugging) { run_page("docs/debugging.md"); }
 TEST_F(PageExamples, ScenarioFile) { run_page("docs/scenario-file.md"); }
 TEST_F(PageExamples, Faults) { run_page("docs/faults.md"); }
 TEST_F(PageExamples, Invariants) { run_page("docs/invariants.md"); }
+
+TEST_F(PageExamples, TheLinksOfTheExplanationsReplayWhatTheirPicturesShow) {
+  for (const auto& [page, shown] : {std::pair("docs/replication.md", "2 of 7 acknowledged records"),
+                                    {"docs/quorums.md", "controller-1 crashes"},
+                                    {"docs/copying-a-table.md", "copy.history"}}) {
+    const auto link = config::captured(testing::content_of(checkout / page), R"((#run=[\w-]+))");
+    EXPECT_NE(ask({"replay", link, "--full"}).out.find(shown), std::string::npos) << page;
+  }
+}
 
 TEST(KoreanReadme, ShowsTheSameCommandsAndOutput) {
   const auto sessions_of = [](const std::string& page) {
@@ -173,6 +190,7 @@ TEST(KoreanReadme, ShowsTheSameCommandsAndOutput) {
   };
 
   EXPECT_EQ(sessions_of("README.ko.md"), sessions_of("README.md"));
+  EXPECT_EQ(sessions_of("docs/first-run.ko.md"), sessions_of("docs/first-run.md"));
 }
 
 }  // namespace

@@ -47,6 +47,7 @@ def test_an_older_browser_gets_recorded_lessons(chromium: Page, address: str) ->
     assert not chromium.texts(".lost-records")
 
 
-def test_the_site_has_at_most_seven_megabytes_with_gzip() -> None:
-    files = [path for path in pathlib.Path(os.environ["LOGQUAKE_SITE"]).rglob("*") if path.is_file()]
+def test_the_playground_has_at_most_seven_megabytes_with_gzip() -> None:
+    site = pathlib.Path(os.environ["LOGQUAKE_SITE"])
+    files = [path for path in site.rglob("*") if path.is_file() and not path.is_relative_to(site / "manual")]
     assert sum(len(gzip.compress(path.read_bytes())) for path in files) < 7_000_000

@@ -3,6 +3,7 @@
 export const english = {
   playground: "Playground",
   lessons: "Lessons",
+  manual: "Manual",
   pages: "Pages",
   scenario: "Scenario",
   own_scenario: "Your scenario",

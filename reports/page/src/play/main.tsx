@@ -19,6 +19,7 @@ import { switch_language, words } from "./words";
 
 const address = signal(location.hash);
 const notice = signal("");
+const is_in_site = signal(false); // Only the static site has the manual beside this page.
 const shows_lessons = (): boolean => address.value.startsWith("#lesson");
 
 function set_theme(theme: string): void {
@@ -38,6 +39,7 @@ function Shell({ session, has_lessons, children }: { session?: Session; has_less
         <nav aria-label={text.pages}>
           {has_lessons && <a href="#" aria-current={shows_lessons() ? undefined : "page"}>{text.playground}</a>}
           {has_lessons && <a href="#lessons" id="lessons" aria-current={shows_lessons() ? "page" : undefined}>{text.lessons}</a>}
+          {is_in_site.value && <a href="manual/index.html" id="manual">{text.manual}</a>}
         </nav>
         <button type="button" id="language" onClick={switch_language}>{text.language}</button>
         <button type="button" id="theme" aria-label={text.theme} title={text.theme} onClick={switch_theme}>◐</button>
@@ -117,6 +119,7 @@ async function follow_address(session: PlayedSession, simulator: Simulator): Pro
 async function open(root: HTMLElement): Promise<void> {
   const transport = (await (await fetch("transport.json")).json()) as "worker" | "http" | "served";
   root.replaceChildren();
+  is_in_site.value = transport === "worker";
   if (transport === "served") {
     const session = new ServedSession();
     return render(<Shell session={session}><ServedPage session={session} /></Shell>, root);
