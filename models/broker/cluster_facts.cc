@@ -11,6 +11,11 @@ namespace {
 
 std::string of_broker(BrokerId broker) { return format("broker {}", broker); }
 
+/// A separate controller's id is not the number in its node's name, which stands before the sentence.
+std::string as_subject(BrokerId broker) {
+  return broker > before_controller_ids ? "" : format("broker {} ", broker);
+}
+
 }  // namespace
 
 std::string BrokerRegistered::sentence() const {
@@ -46,8 +51,7 @@ std::string BrokerStarted::subject() const { return of_broker(broker); }
 std::string BrokerStarted::state() const { return "serving"; }
 
 std::string ControllerElected::sentence() const {
-  return format("{} {} becomes the controller, epoch {}",
-                broker > before_controller_ids ? "node" : "broker", broker, epoch);
+  return format("{}becomes the controller, epoch {}", as_subject(broker), epoch);
 }
 std::string ControllerElected::subject() const { return "controller"; }
 std::string ControllerElected::state() const {
@@ -55,9 +59,7 @@ std::string ControllerElected::state() const {
 }
 
 std::string ControllerResigned::sentence() const {
-  // A separate controller's id is not the number in its node's name.
-  return format("{}resigns as the controller of epoch {}: {}",
-                broker > before_controller_ids ? "" : format("broker {} ", broker), epoch, why);
+  return format("{}resigns as the controller of epoch {}: {}", as_subject(broker), epoch, why);
 }
 std::string ControllerResigned::subject() const { return of_broker(broker); }
 std::string ControllerResigned::state() const { return "no longer controller"; }

@@ -73,7 +73,8 @@ class ShareMember {
 
  private:
   static constexpr Duration own_poll = 1s;
-  static constexpr Duration step_poll = 8s;  // A first assignment comes with the heartbeat after 5 s.
+  static constexpr Duration step_poll =
+      8s;  // A first assignment comes with the heartbeat after 5 s.
 
   void open() {
     consumer_.reset();
