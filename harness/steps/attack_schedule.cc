@@ -42,6 +42,7 @@ void AttackSchedule::cancel(Duration now) {
 void AttackSchedule::on_fact(const sim::TraceEvent& event, Duration now) {
   for (auto& [step, on] : waiting_) {
     if (on.kind != event.kind() || now < started_ + on.since ||
+        (on.until && now >= started_ + *on.until) ||
         !sim::FactMatch{on.kind, on.where}.matches(event) || --on.occurrence > 0)
       continue;
     due_.emplace(now, std::pair(step, std::string(event.node_name)));

@@ -106,6 +106,9 @@ Status read_option(const std::string& key, const std::string& value,
     fault.count = parse_number<std::int32_t>(value);
     if (value != "all" && fault.count.value_or(0) < 1)
       return expected("a number from 1 to 2147483647, or all", value);
+  } else if (key == "optional") {
+    if (value != "true" && value != "false") return expected("true or false", value);
+    fault.is_optional = value == "true";
   } else if (key == "drop" && value == "request") {
     fault.drop = RequestFault::Drop::request;
   } else if (key == "drop") {
@@ -131,8 +134,8 @@ Status read_option(const std::string& key, const std::string& value,
 }
 
 Result<RequestFault> read(std::string_view text, const std::vector<std::string>& brokers) {
-  const std::vector<std::string> keys{"error", "delay",  "drop",   "count", "share",
-                                      "for",   "broker", "client", "topic", "hold"};
+  const std::vector<std::string> keys{"error",  "delay",  "drop",  "count", "share",   "for",
+                                      "broker", "client", "topic", "hold",  "optional"};
   constexpr std::string_view effects =
       "error=NAME, delay=DURATION, hold=DURATION, drop=request, drop=response or drop=connection";
   const auto api = parse_client_api(take_word(text));

@@ -32,6 +32,7 @@ struct RequestFault {
   std::string client{};  // a client.id or a node; may end with "*"
   std::string topic{};
   bool holds_request = false;  // `delay` comes before the request is executed
+  bool is_optional = false;    // It is no miss if no request matches.
 };
 
 /// The API of that name, in any case, if clients can send it. Errors: invalid_argument.

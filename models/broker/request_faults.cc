@@ -81,7 +81,7 @@ void RequestFaults::clear(std::optional<ApiKey> api) {
   for (const auto& fault : armed_) {
     if (api && fault->rule.api != *api) continue;
     fault->is_cleared = true;
-    if (fault->hits > 0) continue;
+    if (fault->hits > 0 || fault->rule.is_optional) continue;
     const auto why =
         fault->matches == 0
             ? format("no {} request matched it", name_of(fault->rule.api))

@@ -74,8 +74,10 @@ void LateAnswers::add(AttackScript& script) const {
   for (int left = 3; left > 0 && !apis.empty(); --left) {
     const auto api = random.pick(apis);
     std::erase(apis, api);
-    script.at(0s, sim::Invoke{std::string(kafka::fail_requests_action),
-                              format("{} delay={}s count=1 for=20s", name_of(api), delay / 1s)});
+    script.at(0s,
+              sim::Invoke{std::string(kafka::fail_requests_action),
+                          format("{} delay={}s count=1 for=20s optional=true{}", name_of(api),
+                                 delay / 1s, api == write_txn_markers ? " client=followers" : "")});
   }
 }
 

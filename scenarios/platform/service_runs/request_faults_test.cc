@@ -96,6 +96,7 @@ TEST(RequestFaults, MakeTheRunUnknownIfTheyNeverMatch) {
     const Played run(cluster() + step("Produce delay=1s " + filter));
     EXPECT_EQ(run.report.verdict, report::Verdict::unknown);
     EXPECT_TRUE(has(run.trouble(), "no Produce request matched it")) << run.trouble();
+    EXPECT_EQ(Played(cluster() + step("Produce delay=1s optional=true " + filter)).trouble(), "");
   }
 }
 
