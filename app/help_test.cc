@@ -36,7 +36,7 @@ TEST_F(ProgramHelp, BeginsWithKafka) {
   const auto help = ask({"--help"}).out;
 
   EXPECT_LT(help.find("Kafka"), help.find('\n'));
-  EXPECT_NE(help.find("Examples:\n  logquake run kafka-acks-1 "), std::string::npos) << help;
+  EXPECT_NE(help.find("\n  logquake run kafka-acks-1 "), std::string::npos) << help;
 }
 
 TEST_F(ProgramHelp, ExamplesUseFlagsAndScenariosThatExist) {

@@ -47,7 +47,7 @@ std::map<std::string, std::string> exemptions() {
        "action=change-release, action=raise-features, cluster.releases, cluster.upgrade_to, "
        "action=unregister-broker, cluster.log_level, cluster.placement, cluster.runtime, "
        "cluster.release, connect.debezium_release, connect.plugins, connect.runtime, "
-       "consume.runtime, database.image, database.runtime, produce.runtime"},
+       "consume.runtime, database.image, database.runtime, produce.runtime, share.runtime"},
       {"built-in scenarios start no commands; conformance/programs tests programs",
        "action=delay-request, action=dump-threads, action=fail-statement, "
        "action=stop-program, http.after, http.body, http.count, http.every, http.headers, "

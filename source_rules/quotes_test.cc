@@ -130,14 +130,17 @@ TEST(ProjectPages, NameWhatIsThere) {
   }
 }
 
-TEST(ProjectPages, AreAllLinkedFromAShortReadme) {
+TEST(ProjectPages, AreAllLinkedFromTheIndexThatAShortReadmeNames) {
   const auto readme = read_project_file("README.md").value();
 
   EXPECT_LE(readme.size(), 7000U);
   EXPECT_LE(read_project_file("README.ko.md").value().size(), 7000U);
+  EXPECT_NE(readme.find("](docs/index.md)"), std::string::npos);
+  const auto index = read_project_file("docs/index.md").value();
   for (const auto& page : project_pages()) {
-    if (std::filesystem::path(page.path).parent_path() != "docs") continue;
-    EXPECT_NE(readme.find("](" + page.path + ")"), std::string::npos) << page.path;
+    const std::filesystem::path path(page.path);
+    if (path.parent_path() != "docs" || path.filename() == "index.md") continue;
+    EXPECT_NE(index.find("](" + path.filename().string() + ")"), std::string::npos) << page.path;
   }
 }
 

@@ -108,7 +108,7 @@ TEST(Reduction, PowerLossGoesTowardsAFateThatIsSaidAndGentle) {
     ASSERT_TRUE(reduced.has_value());
     fates.emplace_back(name_of(std::get<sim::PowerLoss>(reduced->plan.steps[0].what).fate));
   }
-  EXPECT_EQ(fates, (std::vector<std::string>{"kept", "lost", "suffix", "torn"}));
+  EXPECT_EQ(fates, (std::vector<std::string>{"kept", "lost", "suffix", "torn", "zeroed"}));
 }
 
 TEST(Reduction, EachIsAnotherDocumentAndKeepsTheNumbersOfTheStepsThatStay) {

@@ -148,9 +148,9 @@ std::vector<ExcuseCase> kafka_cases() {
       {"kafka.unclean-election",
        {"kafka-unclean-election"},
        with<kafka::LeaderElected>([](auto& fact) { fact.unclean = false; })},
-      {"kafka.missed-leader", {"groups-swarm", 65033758}, with<kafka::LogTruncated>([](auto& fact) {
-         fact.epoch = kafka::LeaderEpoch(0);
-       })},
+      {"kafka.missed-leader",
+       {races + "missed-leader", 65033758},
+       with<kafka::LogTruncated>([](auto& fact) { fact.epoch = kafka::LeaderEpoch(0); })},
       {"kafka.expired-offset",
        {"../platform/testdata/inputs/group-away-too-long"},
        without<kafka::OffsetExpired>()},

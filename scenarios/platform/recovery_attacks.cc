@@ -19,6 +19,7 @@ SecondFault::SecondFault(const AttackScript& script)
 Duration SecondFault::add(AttackScript& script, const std::vector<std::string>& brokers,
                           const std::string& recovering, Duration back, Duration detection) {
   constexpr Duration recovery = 2s;  // chosen: a broker has loaded and truncated its logs by then
+  constexpr Duration graceful_restart = 5s;  // Its supervisor waits that long.
   const auto victim = random_.pick(brokers);
   const Duration at = back + random_.between(1, recovery / 1ms) * 1ms;
   switch (kind_) {
@@ -26,17 +27,17 @@ Duration SecondFault::add(AttackScript& script, const std::vector<std::string>& 
       return {};
     case Kind::stop:
       script.then(at, sim::Invoke{std::string(stop_broker_action), victim});
-      break;
+      return recovery + graceful_restart;
     case Kind::crash:
       script.then(at, sim::ProcessCrash{victim});
       script.then(at + 1s, sim::Restart{victim});
-      break;
+      return recovery + detection;
     case Kind::power_loss:
       cut_power_after_rename(script, recovering, back, random_);
       script.chains.back().chain.on->until = script.start + back + recovery;
       break;
   }
-  return recovery + detection;
+  return recovery;
 }
 
 LateAnswers::LateAnswers(const KafkaPlan& plan)
