@@ -127,6 +127,20 @@ def test_kafka_20734(cli: Cli, tmp_path: pathlib.Path, release: str, clauses: li
 
 
 @pytest.mark.release
+@pytest.mark.parametrize(("example", "causes", "clauses"), [("kafka-20742", ["share.offset-reset"], []), ("kafka-pr-23074", [""], ["K-INV-100"])])
+def test_a_share_group_meets_a_bug_that_4_4_has_fixed(cli: Cli, example: str, causes: list[str], clauses: list[str]) -> None:
+    def run_on(release: str, code: int) -> tuple[list[str], list[str]]:
+        cli("setup", "--kafka-version", release, code=0)
+        result = json.loads(cli("run", ROOT / f"examples/{example}.toml", "--set", f"cluster.release={release}", "--allow-programs",
+                                "--format", "json", code=code).stdout)
+        return ([cause["allowed_by"] for flow in result["flows"] for cause in flow["causes"]],
+                [each["clause"] for each in result["violations"]])
+
+    assert run_on("4.3.1", 1) == (causes, clauses)
+    assert run_on("4.4.0", 0) == ([], [])
+
+
+@pytest.mark.release
 def test_a_share_group_survives_a_real_leaders_crash(cli: Cli) -> None:
     cli("setup", code=0)
     result = json.loads(cli("run", "share-leader-failover", "--set", "cluster.runtime=real", "--allow-programs", "--format", "json",

@@ -21,7 +21,7 @@ bool fits_client_filter(std::string_view filter, std::string_view name) {
 
 std::string RequestFailed::sentence() const {
   constexpr std::size_t most_listed = 3;
-  auto request = format("the {} request of {}", api, client);
+  auto request = format("the {} request of {}", api, client.empty() ? "a peer" : client);
   if (!partitions.empty())
     request +=
         " for " + (partitions.size() > most_listed ? format("{} partitions", partitions.size())

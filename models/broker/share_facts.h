@@ -164,8 +164,22 @@ struct ShareStateChanged {
   }
 };
 
+/// A real broker has served a fetch without records, although the batch at `offset` was in its log.
+struct ShareFetchEmpty {
+  static constexpr std::string_view kind = "share.fetch-empty";
+  static constexpr sim::Level level = sim::Level::debug;
+  std::string group{};
+  TopicPartition partition{};
+  std::int64_t offset = 0;
+  LOGQUAKE_FIELDS(group, partition, offset);
+  std::string sentence() const {
+    return format("has no record of {} up to offset {} for share group {}", partition, offset,
+                  group);
+  }
+};
+
 using ShareFacts =
-    sim::FactList<ShareGroupUpdated, SharePartitionLoaded, ShareRecordsAcquired,
+    sim::FactList<ShareGroupUpdated, SharePartitionLoaded, ShareRecordsAcquired, ShareFetchEmpty,
                   ShareSettlementBegan, ShareRecordsSettled, ShareStartMoved, ShareStateChanged>;
 
 }  // namespace logquake::kafka

@@ -154,12 +154,15 @@ void ShareGroup::compute_target(const GroupTopics& topics) {
   data_.assignment_epoch = data_.epoch;
 }
 
-TopicIdPartitions ShareGroup::begin_initialization(const GroupTopics& topics) {
-  const auto initialized = from_heartbeat_topics(data_.initialized);
-  auto missing = subscribed_partitions(topics);
-  std::erase_if(missing, [&](const auto& each) {
-    return initialized.contains(each) || !initializing_.insert(each).second;
-  });
+std::map<TopicIdPartition, bool> ShareGroup::begin_initialization(const GroupTopics& topics) {
+  auto known = from_heartbeat_topics(data_.initialized);
+  known.insert(initializing_.begin(), initializing_.end());
+  std::map<TopicIdPartition, bool> missing;
+  for (const auto& each : subscribed_partitions(topics)) {
+    if (known.contains(each)) continue;
+    missing[each] = std::ranges::find(known, each.topic, &TopicIdPartition::topic) != known.end();
+    initializing_.insert(each);
+  }
   return missing;
 }
 

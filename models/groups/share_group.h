@@ -67,7 +67,8 @@ class ShareGroup {
                                         const Context& context);
 
   /// Returns the subscribed partitions that have no state, and that no earlier call has returned.
-  TopicIdPartitions begin_initialization(const GroupTopics& topics);
+  /// The flag says that the group knew the partition's topic before.
+  std::map<TopicIdPartition, bool> begin_initialization(const GroupTopics& topics);
   /// Only a partition with state is assigned.
   void end_initialization(const TopicIdPartition& partition, bool has_state);
   void forget_topic(const Uuid& topic);

@@ -28,6 +28,7 @@ logquake_library(real_servers
     views/group_progress.cc
     views/broker_faults.cc
     world/broker_port.cc
+    world/idle_shares.cc
     world/broker_messages.cc
     world/feature_updates.cc
     world/observer.cc

@@ -84,9 +84,12 @@ ShareGroupHeartbeatResponse ShareGroups::handle(const ShareGroupHeartbeatRequest
   if (const auto error = groups_.await_saved(place); error != ErrorCode::none)
     return {.error_code = error};
   apply(place, [&](ShareGroup& group) {
-    const InitializeState first{.state_epoch = group.data().epoch};
-    for (const auto& id : group.begin_initialization(context.topics))
+    const bool keeps_added = config_.broker().release.is_at_least("4.4");  // KAFKA-20742
+    for (const auto& [id, is_added] : group.begin_initialization(context.topics)) {
+      const InitializeState first{.state_epoch = group.data().epoch,
+                                  .start_offset = is_added && keeps_added ? 0 : no_start_offset};
       node_.spawn("initialize-share", [this, place, id, first] { initialize(place, id, first); });
+    }
   });
   return response;
 }

@@ -93,6 +93,12 @@ void ShareReader::acquire(const PartitionRecords& records, const kafka::ShareRec
   }
 }
 
+void ShareReader::fetch_nothing(const PartitionRecords& records,
+                                const kafka::ShareFetchEmpty& fact) {
+  if (const auto number = records.latest_at(fact.offset); number != no_record)
+    partitions_[records.id].last_withheld = records[number].fact;
+}
+
 std::vector<ShareReader::Mark*> ShareReader::delivered_at(const PartitionRecords& records,
                                                           std::int64_t first, std::int64_t last) {
   auto& marks = partitions_[records.id].marks;
@@ -217,9 +223,13 @@ std::string_view ShareReader::final_settlement(const PartitionRecords& records,
 }
 
 // A real broker does not tell where the group has started. Its first acknowledgement fixes that (K-SHR-6).
+// If it has never got a record, its empty fetches show which ones it has skipped.
 bool ShareReader::was_skipped_unseen(const PartitionRecords& records, RecordNumber number) const {
-  const auto first = progress_of(records).first_settled;
-  return !sees_inside() && !options_.starts_at_earliest && first && records[number].offset < *first;
+  if (sees_inside() || options_.starts_at_earliest) return false;
+  const auto& progress = progress_of(records);
+  return progress.first_settled
+             ? records[number].offset < *progress.first_settled
+             : progress.marks.empty() && records[number].fact <= progress.last_withheld;
 }
 
 std::int64_t ShareReader::start_offset(const PartitionRecords& records) const {
@@ -287,14 +297,17 @@ Outcome ShareReader::why_passed_over(const RecordFates& fates, RecordNumber numb
           Phrase("the group moved past their offsets without processing them"), record.fact};
 }
 
+std::vector<std::string> ShareReader::scopes() const {
+  return {report::topic_scope(options_.topic), report::group_scope(options_.group)};
+}
+
 report::Flow ShareReader::flow(const std::vector<RecordFates>& fates) const {
-  report::Flow flow{
-      .kind =
-          options_.is_workload ? report::PipelineStage::consume : report::PipelineStage::outside,
-      .from = Phrase("topic {}", options_.topic),
-      .to = Phrase("share group {}", options_.group),
-      .unit = "acknowledged record",
-      .scopes = {report::topic_scope(options_.topic), report::group_scope(options_.group)}};
+  report::Flow flow{.kind = options_.is_workload ? report::PipelineStage::consume
+                                                 : report::PipelineStage::outside,
+                    .from = Phrase("topic {}", options_.topic),
+                    .to = Phrase("share group {}", options_.group),
+                    .unit = "acknowledged record",
+                    .scopes = scopes()};
   for (const auto& each : fates) {
     if (each.records().topic != options_.topic) continue;
     count_reads(flow, each);

@@ -37,6 +37,7 @@ class ShareReader : public ReaderView {
              sim::EventId id);
   void acquire(const PartitionRecords& records, const kafka::ShareRecordsAcquired& fact,
                sim::EventId id);
+  void fetch_nothing(const PartitionRecords& records, const kafka::ShareFetchEmpty& fact);
   void begin_settlement(const PartitionRecords& records, const kafka::ShareSettlementBegan& fact);
   void settle(const PartitionRecords& records, const kafka::ShareRecordsSettled& fact,
               sim::EventId id);
@@ -55,6 +56,7 @@ class ShareReader : public ReaderView {
   /// Returns nothing for a record that was delivered at most once.
   std::optional<Outcome> why_redelivered(const PartitionRecords& records,
                                          RecordNumber number) const;
+  std::vector<std::string> scopes() const;  // of its flow
   /// `fates` are those of all partitions.
   report::Flow flow(const std::vector<RecordFates>& fates) const;
 
@@ -95,6 +97,7 @@ class ShareReader : public ReaderView {
     sim::EventId last_reset{};
     AppendTime last_stored{};
     std::optional<std::int64_t> first_settled;
+    sim::EventId last_withheld{};  // the append of the last batch that an empty fetch passed over
   };
 
   bool sees_inside() const { return topics_->brokers().sees_inside(); }

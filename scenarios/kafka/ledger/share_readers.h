@@ -30,7 +30,8 @@ class ShareReaders {
   void on_fact(const sim::TraceEvent& event) {
     event.subscribe_to<kafka::ShareSettlementBegan, kafka::ShareRecordsAcquired,
                        kafka::ShareRecordsSettled, kafka::ShareStartMoved,
-                       kafka::SharePartitionLoaded, kafka::ShareStateChanged>();
+                       kafka::SharePartitionLoaded, kafka::ShareStateChanged,
+                       kafka::ShareFetchEmpty>();
     if (const auto* acquired = event.as<kafka::ShareRecordsAcquired>()) {
       feed(&ShareReader::acquire, *acquired, event.id);
     } else if (const auto* began = event.as<kafka::ShareSettlementBegan>()) {
@@ -43,6 +44,8 @@ class ShareReaders {
       feed(&ShareReader::load, *loaded, event.id);
     } else if (const auto* changed = event.as<kafka::ShareStateChanged>()) {
       feed(&ShareReader::store, *changed, event.id);
+    } else if (const auto* empty = event.as<kafka::ShareFetchEmpty>()) {
+      feed(&ShareReader::fetch_nothing, *empty);
     }
   }
 

@@ -26,10 +26,13 @@ class ReadBackChecker : public Checker {
           flow.kind != report::PipelineStage::consume)
         continue;
       records += flow.kind == report::PipelineStage::produce ? flow.total - flow.pending : 0;
+      const bool is_shared = std::ranges::any_of(
+          link_->ledger->share_readers().all(),
+          [&flow](const auto& each) { return each.second.scopes() == flow.scopes; });
       for (const auto& cause : flow.causes) {
         if (!cause.allowed_by.empty() || cause.is_upstream) continue;
         findings.violation(
-            "K-INV-1",
+            is_shared ? "K-INV-100" : "K-INV-1",
             Phrase("{} in {} from {} to {}, which no setting or fault explains: {}",
                    report::name_of(cause.harm), report::counted(cause.count, flow.unit), flow.from,
                    flow.to, cause.why),

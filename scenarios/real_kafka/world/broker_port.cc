@@ -21,6 +21,7 @@
 #include "models/protocol/wire/record_batch.h"
 #include "scenarios/common/nodes.h"
 #include "scenarios/real_kafka/world/broker_messages.h"
+#include "scenarios/real_kafka/world/idle_shares.h"
 #include "scenarios/user_programs/workloads/stream_bytes.h"
 
 namespace logquake::scenario::real {
@@ -281,6 +282,8 @@ class BrokerPort : public Interpreter {
   void note_shares(const kafka::ShareFetchRequest& request,
                    const kafka::ShareFetchResponse& response, Passage& passage) {
     note_acknowledgements(request, response, passage);
+    for (const auto& fact : idle_shares_.on_fetch(request, response, *traffic_))
+      passage.state(fact);
     for (const auto& topic : response.responses) {
       for (const auto& each : topic.partitions) {
         const kafka::TopicPartition partition{traffic_->cluster->topic_with(topic.topic_id),
@@ -383,6 +386,7 @@ class BrokerPort : public Interpreter {
   std::string peer_;
   std::string unread_;  // of another broker's requests
   std::deque<Open> open_;
+  IdleShares idle_shares_;
   bool is_mute_ = false;  // responses come in order, so none can follow a dropped one
 };
 
