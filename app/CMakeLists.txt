@@ -89,9 +89,11 @@ if(LOGQUAKE_BUILD_TESTS)
       PASS_REGULAR_EXPRESSION "exhausted its memory of 200 MiB" LABELS scenario)
   endif()
   # Each probe is behind a wait that a change of role has interrupted, or at a counter's limit.
-  foreach(swarm transactions-swarm kraft-swarm consumer-protocol-swarm)
+  set(swarms transactions-swarm kraft-swarm consumer-protocol-swarm)
+  set(ranges 1..400 1..120 1..120)
+  foreach(swarm seeds IN ZIP_LISTS swarms ranges)
     add_test(NAME program.ReachesItsProbes.${swarm}
-      COMMAND logquake hunt ${swarm} --seeds 1..120 --jobs 1 --require-probes --out probes-${swarm})
+      COMMAND logquake hunt ${swarm} --seeds ${seeds} --jobs 1 --require-probes --out probes-${swarm})
     set_tests_properties(program.ReachesItsProbes.${swarm} PROPERTIES LABELS "scenario;slow" TIMEOUT 1200)
   endforeach()
   if(CMAKE_BUILD_TYPE STREQUAL Release)
