@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "models/broker/log/checkpoint_files.h"
+#include "models/broker/log/log_topic_id.h"
 #include "models/broker/replication_facts.h"
-#include "models/protocol/uuid_text.h"
 #include "sim/disk/disk_faults.h"
 
 namespace logquake::kafka {
@@ -29,12 +29,9 @@ void MetadataPublisher::prepare(const kraft::MetadataState& state) {
       const auto id = parse_topic_partition(folder.substr(folder.rfind('/') + 1));
       if (!id) continue;
       if (hosts(state, *id)) {
-        const auto wanted = "version: 0\ntopic_id: " + base64_of(state.topics.at(id->topic));
         const auto stored = read_text(node_, format("{}/{}", folder, topic_id_file));
         // Log::belong_to() mends a torn file.
-        if (!stored || *stored == wanted || stored->size() != wanted.size() ||
-            !stored->starts_with("version"))
-          continue;
+        if (!stored || !names_another_topic(*stored, state.topics.at(id->topic))) continue;
       }
       if (!node_.disk().remove_folder(folder)) node_.exit("its log directory has failed");
       node_.record(ReplicaDeleted{data_.config.broker_id, *id});
