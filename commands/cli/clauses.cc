@@ -377,6 +377,9 @@ constexpr auto all_clauses = std::to_array<Clause>({
     Clause{"S-PRG-31", "Retriable faults cause no fatal error in a client library."},
     Clause{"S-PRG-32",
            "After healing, a client library finishes its sends, transactions and reads."},
+    Clause{"S-PRG-33",
+           "With auto-commit, no record repeats after a graceful rebalance whose commits all "
+           "succeeded."},
     Clause{"S-PRO-8", "Deduplication drops a record whose id it has seen within its retention."},
     Clause{"S-QUE-2", "An unroutable message is discarded, but still confirmed."},
     Clause{

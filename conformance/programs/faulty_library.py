@@ -68,8 +68,8 @@ class FaultyProducer(confluent_kafka.Producer):  # type: ignore[misc]
 
 class FaultyConsumer(confluent_kafka.Consumer):  # type: ignore[misc]
     def __init__(self, settings: dict[str, Any]) -> None:
-        changes = {"reads-open": {"isolation.level": "read_uncommitted"},
-                   "commits-behind": {"enable.auto.offset.store": False}}
+        changes: dict[str, dict[str, Any]] = {"reads-open": {"isolation.level": "read_uncommitted"},
+                                              "commits-behind": {"enable.auto.offset.store": False}}
         super().__init__(settings | changes.get(BUG, {}))
 
     def subscribe(self, topics: list[str], on_assign: Any, on_revoke: Any) -> None:

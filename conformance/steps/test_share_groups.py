@@ -4,9 +4,10 @@ import os
 import shutil
 import sys
 
-import logquake
 import pytest
 from conftest import HERE, LOGQUAKE, run
+
+import logquake
 
 KILLED_LEADER = 'fault=[{ at = "9s", process_crash = { node = "leader-of:jobs-0" } }]'
 # The workers cannot write for a while, and die meanwhile.

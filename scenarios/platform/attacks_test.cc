@@ -155,6 +155,8 @@ TEST_F(AimedFaults, WaitForASinkWhoseJoinGroupIsLostAndWhoseBacklogOnlyRepeatsRo
     if (invoke != nullptr && invoke->action == "fail-requests")
       *invoke = {"clear-request-faults", ""};
   }
+  // The events of these two steps never occur, and a written step must be injected.
+  for (const auto index : {0U, 3U}) written.plan.steps.at(index).probability = {0, 1};
 
   const auto report = run(written, {.seed = seed}).report;
 

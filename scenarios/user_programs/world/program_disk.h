@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "harness/programs/program_host.h"
+#include "sim/disk/disk.h"
 #include "sim/disk/disk_faults.h"
 #include "sim/node.h"
 

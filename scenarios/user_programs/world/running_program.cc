@@ -10,6 +10,7 @@
 #include "harness/run/run_programs.h"
 #include "scenarios/user_programs/workloads/start_up_facts.h"
 #include "sim/simulation.h"
+#include "sim/trace/kernel_facts.h"
 
 namespace logquake::scenario {
 
