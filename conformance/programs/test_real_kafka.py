@@ -127,7 +127,8 @@ def test_kafka_20734(cli: Cli, tmp_path: pathlib.Path, release: str, clauses: li
 
 
 @pytest.mark.release
-@pytest.mark.parametrize(("example", "causes", "clauses"), [("kafka-20742", ["share.offset-reset"], []), ("kafka-pr-23074", [""], ["K-INV-100"])])
+@pytest.mark.parametrize(("example", "causes", "clauses"), [("kafka-20742", ["share.auto.offset.reset=latest"], [""]),
+                                                            ("kafka-pr-23074", [""], ["K-INV-100"])])
 def test_a_share_group_meets_a_bug_that_4_4_has_fixed(cli: Cli, example: str, causes: list[str], clauses: list[str]) -> None:
     def run_on(release: str, code: int) -> tuple[list[str], list[str]]:
         cli("setup", "--kafka-version", release, code=0)
