@@ -8,8 +8,8 @@ if(EMSCRIPTEN)
   file(GLOB_RECURSE scenarios CONFIGURE_DEPENDS
     ${PROJECT_SOURCE_DIR}/scenarios/library/* ${PROJECT_SOURCE_DIR}/scenarios/lessons/*)
   set_target_properties(logquake_web PROPERTIES LINK_DEPENDS "${fibers};${scenarios}")
-  # -O1: Binaryen's further passes take minutes, and save little once the file is compressed.
-  target_link_options(logquake_web PRIVATE -O1 --no-entry --js-library=${fibers}
+  # Binaryen's -O1 saves 7 % of the compressed file. Its further passes take minutes.
+  target_link_options(logquake_web PRIVATE -O1 -sBINARYEN_EXTRA_PASSES=-O1 --no-entry --js-library=${fibers}
     -sJSPI -sJSPI_EXPORTS=logquake_reply,logquake_run_fiber -sALLOW_MEMORY_GROWTH -sSTACK_SIZE=8MB
     -sENVIRONMENT=worker,node -sEXPORTED_RUNTIME_METHODS=HEAPU8 -sDYNAMIC_EXECUTION=0
     "SHELL:--embed-file ${PROJECT_SOURCE_DIR}/scenarios/library@/library"
