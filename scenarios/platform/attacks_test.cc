@@ -149,7 +149,7 @@ TEST_F(AimedFaults, WaitForASinkWhoseJoinGroupIsLostAndWhoseBacklogOnlyRepeatsRo
       aimed(LOGQUAKE_SOURCE_DIR + "/benchmarks/sound/mariadb.toml", {"cluster.version=3.7"});
   constexpr std::uint64_t seed = 9300004;
   auto written = concrete(scenario, catalog_, seed, strategy_for(scenario, seed)).value();
-  // The seed's late answers would let the JoinGroup through.
+  // With the seed's late answers, the sink does not have to wait.
   for (auto& step : written.plan.steps) {
     auto* invoke = std::get_if<sim::Invoke>(&step.what);
     if (invoke != nullptr && invoke->action == "fail-requests")
