@@ -164,7 +164,7 @@ struct ShareStateChanged {
   }
 };
 
-/// A real broker has served a fetch without records, although the batch at `offset` was in its log.
+/// A broker withholds the records up to `offset`, which are in its log. Only this shows a skip from outside.
 struct ShareFetchEmpty {
   static constexpr std::string_view kind = "share.fetch-empty";
   static constexpr sim::Level level = sim::Level::debug;

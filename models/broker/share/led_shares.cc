@@ -134,6 +134,8 @@ ErrorCode LedShares::load(LedShare& share) {
   share.records.emplace(rules_of(group), stored->start_offset, stored->state_batches);
   node_.record(SharePartitionLoaded{group, share.name, services_.replicas.self(), share.load,
                                     stored->start_offset, reset});
+  if (!reset.empty() && reset != "earliest" && stored->start_offset > 0)
+    node_.record(ShareFetchEmpty{group, share.name, stored->start_offset - 1});
   state_start(share);
   return ErrorCode::none;
 }
