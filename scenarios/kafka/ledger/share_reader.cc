@@ -238,7 +238,10 @@ std::int64_t ShareReader::start_offset(const PartitionRecords& records) const {
     const auto& record = records[number];
     const bool is_done =
         !final_settlement(records, number).empty() || was_skipped_unseen(records, number);
-    if (!is_done && record.is_acknowledged && !record.transaction &&
+    const bool is_visible = !record.transaction || !options_.reads_committed ||
+                            record.transaction->was_told_committed ||
+                            mark_of(records, number).count > 0;
+    if (!is_done && record.is_acknowledged && is_visible &&
         records.latest_at(record.offset) == number)
       return record.offset;
   }
