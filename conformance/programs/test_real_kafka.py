@@ -151,6 +151,21 @@ def test_a_share_group_survives_a_real_leaders_crash(cli: Cli) -> None:
 
 
 @pytest.mark.release
+@pytest.mark.parametrize("option", ["delay", "hold"])
+def test_a_real_broker_answers_late_and_the_producer_repeats_its_record(cli: Cli, tmp_path: pathlib.Path, option: str) -> None:
+    cli("setup", code=0)
+    (tmp_path / "late.toml").write_text(f"""
+length = "10s"
+cluster = {{ runtime = "real", brokers = 1 }}
+topic = [{{ name = "orders" }}]
+workload = [{{ type = "produce", topic = "orders", count = 1, properties = "enable.idempotence=false\\nrequest.timeout.ms=1000" }}]
+fault = [{{ at = "0s", invoke = {{ action = "fail-requests", argument = "Produce {option}=3s" }} }}]
+""")
+    result = json.loads(cli("run", "late.toml", "--allow-programs", "--format", "json", code=0).stdout)
+    assert result["flows"][0]["duplicated"] == 1
+
+
+@pytest.mark.release
 def test_kafkas_tools_use_a_served_share_group(cli: Cli, cache: pathlib.Path, tmp_path: pathlib.Path) -> None:
     cli("setup", code=0)
     (tmp_path / "served.toml").write_text('cluster.brokers = 3\ntopic = [{ name = "jobs" }]\n')

@@ -46,6 +46,8 @@ struct Passage {
   enum class Mismatch : std::uint8_t { unknown, tls, other_service };
   Mismatch mismatch = Mismatch::unknown;
   std::vector<ClientDeadline> deadlines{};
+  /// Only at a program's port: this blocks before the bytes and messages pass, and later ones wait too.
+  std::function<void(sim::Node&)> delay{};
 
   void tell(ByteView bytes) { outward.insert(outward.end(), bytes.begin(), bytes.end()); }
   template <sim::FactLike Fact>

@@ -1,5 +1,7 @@
 #include "models/broker/request_faults.h"
 
+#include <algorithm>
+
 #include "sim/base/contains.h"
 #include "sim/base/format.h"
 #include "sim/base/hash.h"
@@ -10,6 +12,12 @@
 #include "sim/trace/kernel_facts.h"
 
 namespace logquake::kafka {
+
+void wait_for_delay(sim::Node& node, const ArmedRequestFault& fault) {
+  for (auto left = fault.rule.delay; left > Duration::zero() && !fault.is_cleared;
+       left -= cleared_fault_poll)
+    node.sleep_for(std::min(left, cleared_fault_poll));
+}
 namespace {
 
 bool fits_client_filter(std::string_view filter, std::string_view name) {

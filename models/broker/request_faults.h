@@ -48,6 +48,11 @@ struct ArmedRequestFault {
   bool is_cleared = false;  // releases the responses that it still holds
 };
 
+inline constexpr Duration cleared_fault_poll = 100ms;
+
+/// Blocks for the fault's delay, or until it is cleared.
+void wait_for_delay(sim::Node& node, const ArmedRequestFault& fault);
+
 class RequestFaults {
  public:
   using Armed = std::shared_ptr<ArmedRequestFault>;

@@ -113,8 +113,7 @@ class FaultTranslator {
     const auto& action = invoke->action;
     if (action != "expire-session")
       return action != "remove-znode" && action != "impersonate" && action != "add-controller" &&
-             action != "remove-controller" &&
-             (action != "fail-requests" || invoke->argument.find("delay=") == std::string::npos);
+             action != "remove-controller";
     // Attacks expire the session of a dead broker only to save the wait for its timeout.
     if (invoke->argument != "crashed" &&
         !(broker_of_node(invoke->argument) && struck.down.contains(invoke->argument)))

@@ -13,8 +13,6 @@ namespace logquake::kafka {
 namespace {
 
 // A fault outlives the broker's process, so it cannot hold a signal to wake the broker's tasks.
-constexpr Duration cleared_fault_poll = 100ms;
-
 std::vector<TopicPartition> partitions_hit(const sim::Payload& body,
                                            const std::string& only_topic) {
   std::vector<TopicPartition> names;
@@ -31,12 +29,6 @@ std::vector<TopicPartition> partitions_hit(const sim::Payload& body,
     }
   }
   return names;
-}
-
-void wait_for_delay(sim::Node& node, const ArmedRequestFault& fault) {
-  for (auto left = fault.rule.delay; left > Duration::zero() && !fault.is_cleared;
-       left -= cleared_fault_poll)
-    node.sleep_for(std::min(left, cleared_fault_poll));
 }
 
 void hold_response(sim::Node& node, sim::Connection& connection, const ArmedRequestFault& fault) {

@@ -63,6 +63,7 @@ class BrokerPort : public Interpreter {
         if (const auto response = decode())
           note_fetch(*response->body.as<kafka::FetchResponse>(), passage);
       }
+      if (open.fault && !open.fault->rule.holds_request) delay(passage, open.fault);
       passage.inward.emplace_back(response_to(request, frame));
     } else if (request.body.as<kafka::OpaqueFrame>() != nullptr) {
       answer(open, kafka::OpaqueFrame{{frame.begin() + length_bytes, frame.end()}}, passage);
@@ -87,26 +88,37 @@ class BrokerPort : public Interpreter {
     sim::Payload original{};  // the body before a fault took the parts that it fails
   };
 
-  // A port has no clock, so a fault with a delay hits nothing, and is reported as missed.
+  static void delay(Passage& passage, const kafka::RequestFaults::Armed& fault) {
+    if (fault && fault->rule.delay > Duration::zero())
+      passage.delay = [fault](sim::Node& node) { kafka::wait_for_delay(node, *fault); };
+  }
+
+  static bool only_delays(const kafka::RequestFault& rule) {
+    return rule.error == kafka::ErrorCode::none && rule.drop == kafka::RequestFault::Drop::nothing;
+  }
+
   kafka::RequestFaults::Armed fault_for(const kafka::RequestEnvelope& request, bool is_of_broker,
                                         Passage& passage) {
     const auto fault =
         traffic_->faults->hit(request, peer_, node_, [&](const kafka::RequestFault& rule) {
-          return rule.delay == Duration::zero() &&
-                 (is_of_broker ? rule.topic.empty() : kafka::can_fail(request.body, rule));
+          return is_of_broker ? rule.topic.empty() : kafka::can_fail(request.body, rule);
         });
     if (!fault) return nullptr;
     using Drop = kafka::RequestFault::Drop;
-    const auto drop = is_of_broker ? Drop::connection : fault->rule.drop;
+    const auto& rule = fault->rule;
+    const auto drop = is_of_broker && !only_delays(rule) ? Drop::connection : rule.drop;
+    if (rule.holds_request || drop == Drop::request) delay(passage, fault);
     passage.state(kafka::RequestFailed{node_,
                                        std::string(name_of(request.api_key)),
                                        request.client_id,
-                                       is_of_broker ? kafka::ErrorCode::none : fault->rule.error,
-                                       {},
+                                       is_of_broker ? kafka::ErrorCode::none : rule.error,
+                                       rule.delay,
                                        drop == Drop::nothing    ? ""
                                        : drop == Drop::request  ? "request"
                                        : drop == Drop::response ? "response"
-                                                                : "connection"});
+                                                                : "connection",
+                                       {},
+                                       rule.holds_request});
     return fault;
   }
 
@@ -162,14 +174,15 @@ class BrokerPort : public Interpreter {
     answer_without_broker(passage);
   }
 
-  // A follower's request cannot be answered in its place, so a fault closes its connection.
+  // A follower's request cannot be answered in its place, so an error closes its connection.
   void take_broker_request(ByteView frame, Passage& passage) {
     const auto request = header_of(frame);
-    if (fault_for(request, true, passage)) {
+    const auto fault = fault_for(request, true, passage);
+    if (fault && !only_delays(fault->rule)) {
       passage.hang_up.emplace();
       return;
     }
-    open_.push_back({request, true});
+    open_.push_back({request, true, false, fault});
     passage.tell(frame);
   }
 
@@ -185,6 +198,7 @@ class BrokerPort : public Interpreter {
       if (rule.error != kafka::ErrorCode::none)
         body = kafka::error_response(open.original, kafka::version_of(open.request), rule,
                                      [&body](const sim::Payload&) { return body; });
+      if (!rule.holds_request) delay(passage, open.fault);
       is_mute_ = is_mute_ || rule.drop != Drop::nothing;
       if (rule.drop == Drop::connection) passage.hang_up.emplace();
     }

@@ -45,6 +45,7 @@ struct ProgramSockets::Link : std::enable_shared_from_this<Link> {
   sim::Connection connection;
   std::string unread;                  // by the interpreter
   std::optional<std::string> delayed;  // what the program has sent under `delay-request`
+  std::deque<Passage> waiting;         // for the delay of the first
   std::deque<sim::Payload> outbox;
   bool is_closed = false;  // by the program; what it sent before is still passed on
   bool is_over = false;
@@ -180,6 +181,8 @@ void ProgramSockets::receive(Link& link) {
     }
     if (const auto* stream = message ? message->as<StreamBytes>() : nullptr;
         !message || (stream != nullptr && stream->is_reset)) {
+      // A request that is held is executed even if its client has gone.
+      while (!link.waiting.empty() && !link.is_over) node_.sleep_for(100ms);
       // As behind a proxy, the response is still written after the caller has gone.
       for (int waited = 0; callbacks_.is_spared && link.owes_answer && !link.is_over && waited < 30;
            ++waited)
@@ -221,6 +224,18 @@ void ProgramSockets::pass(Link& link, Passage passage) {
             {.kind = ProgramObstacle::Kind::sql, .subject = error, .detail = example});
     }
   }
+  if (!passage.delay && link.waiting.empty()) return forward(link, std::move(passage));
+  link.waiting.push_back(std::move(passage));
+  if (link.waiting.size() > 1) return;
+  node_.spawn("delay", [this, link = link.shared_from_this()] {
+    for (auto& all = link->waiting; !all.empty(); all.pop_front()) {
+      if (all.front().delay) all.front().delay(node_);
+      if (!link->is_over) forward(*link, std::move(all.front()));
+    }
+  });
+}
+
+void ProgramSockets::forward(Link& link, Passage passage) {
   if (!passage.outward.empty() && !link.is_closed)
     callbacks_.deliver({.kind = loader::FrameKind::data,
                         .id = link.id,

@@ -52,6 +52,7 @@ class ProgramSockets {
   void receive(Link& link);
   void interpret(Link& link);
   void pass(Link& link, Passage passage);
+  void forward(Link& link, Passage passage);
   void transmit(Link& link);
   void end(Link& link, int error);
   void arm_timer(Link& link);
