@@ -106,6 +106,9 @@ Result<std::string> scenario_to_test(const Settings& settings, const Catalog& ca
   std::string path = (fs::path(folder) / format("logquake-{}.toml", name)).lexically_normal();
   if (Problems ignored(path); is_there(path) && read_text_file(path, ignored) != blank_scenario())
     return path;
+  if (!settings.accepted.empty())
+    return bad_option(
+        format("--accept: {} does not exist; name the scenario of the last test", path));
   if (const auto drafted = draft_into(path, folder, settings, catalog); !drafted)
     return drafted.error();
   return path;
