@@ -16,6 +16,8 @@ Cure general_cure(const Deviation& failure) {
   if (failure.is_mild())
     return failure.kind == dead_letter ? Cure::accept_dead_letter : Cure::accept_or_write_once;
   if (failure.kind == race) return Cure::lock;
+  if (failure.has(report::Difference::Reason::left_over) && failure.backlog.program.empty())
+    return Cure::take_again;
   if (failure.kind == stuck) return Cure::reconnect;
   if (failure.kind == new_outcome) return Cure::no_fallback;
   // A key or a counter that a failed request has left is no other status.
@@ -106,6 +108,9 @@ std::string text_of(Cure cure) {
     case Cure::reconnect:
       return "after an error, reconnect and retry, or exit with a failure so that the process is "
              "restarted";
+    case Cure::take_again:
+      return "let the program take such an item again: a claim on it must expire, and its reader "
+             "must reconnect or exit after an error";
     case Cure::outbox:
       return "use an outbox: write the event in one transaction with the data, and let a relay "
              "send it";

@@ -16,6 +16,7 @@ enum class Cure : std::uint8_t {
   upsert_sink,
   exactly_once,
   reconnect,
+  take_again,
   outbox,
   one_transaction,
   acknowledge_last,

@@ -30,9 +30,17 @@ Cure root_of(Cure cure) {
   return cure == Cure::commit_in_order ? Cure::commit_later : cure;
 }
 
+/// Nobody can accept a stuck input, so a part of it shows again if it outlasts the fix.
+bool is_part_of_stuck(const Deviation& part, const Deviation& whole) {
+  return whole.kind == Deviation::Kind::stuck && part.kind == Deviation::Kind::new_outcome &&
+         std::ranges::all_of(part.differences, [&whole](const report::Difference& each) {
+           return contains(whole.differences, each);
+         });
+}
+
 bool is_same_bug(const FindingList::Entry& known, const FindingList::Entry& next) {
   if (!known.checker.empty() || !next.checker.empty()) return known.checker == next.checker;
-  if (known.failure.kind != next.failure.kind) return false;
+  if (known.failure.kind != next.failure.kind) return is_part_of_stuck(next.failure, known.failure);
   if (next.failure.is_mild())
     return known.failure.differences.front().place == next.failure.differences.front().place;
   const bool is_alike = signature_of(known.failure) == signature_of(next.failure);
