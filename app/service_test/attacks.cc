@@ -114,7 +114,7 @@ Attacks::Attacks(Trial trial, const Observation& reference, Peers peers)
   left_out_ = steps_.size() - std::min(steps_.size(), most_steps);
   steps_.resize(steps_.size() - left_out_);
   for (const auto& step : steps_) {
-    const auto last_restart = step.last_at + stall_length + 2s;
+    const auto last_restart = reference.began + step.last_at + stall_length + 2s;
     trial_.restart_slot = std::max<Duration>(trial_.restart_slot,
                                              std::chrono::ceil<std::chrono::seconds>(last_restart));
   }

@@ -146,6 +146,7 @@ struct CallSite {
 };
 
 struct Observation {
+  Duration began{};  // the simulation's time from which the other times count
   std::vector<SentInput> sent{};
   Duration first_input = Duration::max();  // after the setup and the preparations
   int refused = 0;                         // the number of a request that failed long after healing
@@ -170,8 +171,8 @@ struct Observation {
   std::map<std::string, bool> failed_connectors{};  // whether the task is still FAILED
   RacedInputs raced{};
   std::vector<CallSite> call_sites{};
-  LOGQUAKE_FIELDS(sent, first_input, refused, items, steps, programs, missing_topics, late_topics,
-                  tables, own_records, unreadable, stores, key_columns, prepared,
+  LOGQUAKE_FIELDS(began, sent, first_input, refused, items, steps, programs, missing_topics,
+                  late_topics, tables, own_records, unreadable, stores, key_columns, prepared,
                   has_fault_in_preparation, failed_setup, fetchers, replicated_topics,
                   skipped_partitions, postgres_servers, failed_connectors, raced, call_sites);
 

@@ -43,6 +43,7 @@ void InputClient::wait_until(const std::function<bool()>& is_ready, Duration pat
 void InputClient::run() {
   const auto& plan = context_.plan;
   auto& observation = context_.observation;
+  observation.began = began_.time_since_epoch();
   if (plan.inputs.empty()) return explore();
   await_programs();
   int index = 0;
