@@ -21,6 +21,12 @@ namespace logquake::scenario {
 
 void RunEnding::note_not_ready(Duration limit) {
   convergence_.pending = run_.world().pending();
+  if (has_failed_program()) {
+    auto& first = convergence_.pending.front();
+    for (const auto& end : run_.world().dead_ends()) {
+      if (end.explains(first)) first.why = end.why;
+    }
+  }
   run_.doubt(report::DoubtKind::not_checked,
              Phrase("not ready for the workload within {}: {}", limit,
                     pending().empty() ? Phrase("no component reports what it is waiting for")
