@@ -303,6 +303,18 @@ TEST(Confirmation, OfAClientsHarmNeedsThatClientToBeReal) {
   EXPECT_PRED2(has, why("connect = {}\nworkload = [" + real + "]"), "stays a model");
 }
 
+TEST(Confirmation, OfAShareGroupsRedeliveryNeedsItsConsumerToBeReal) {
+  const auto why = [](const std::string& cause, const std::string& runtime) {
+    return real_kafka().why_unobservable(
+        document_of(R"(workload = [{ type = "share", runtime = ")" + runtime + "\" }]"),
+        {.stage = report::PipelineStage::consume, .entry = cause});
+  };
+
+  EXPECT_EQ(why("share.redelivery", "real"), "");
+  EXPECT_PRED2(has, why("share.redelivery", "model"), "stays a model");
+  EXPECT_EQ(why("share.delivery-limit", "model"), "");
+}
+
 TEST(Confirmation, DoesNotLookForTheFailedSendsOfARealWorker) {
   const auto document = document_of(R"(connect.runtime = "real"
 workload = [{ type = "produce", topic = "orders", runtime = "real" }])");

@@ -38,7 +38,10 @@ bool is_decided_by_client(std::string_view entry) {
                            causes::moved_offsets.name,
                            causes::rewind.name,
                            causes::share_ignored_failure.name,
+                           causes::share_lock_expired.name,
+                           causes::share_redelivery.name,
                            causes::share_rejected.name,
+                           excuses::slow_share_poll.name,
                            causes::split_key.name,
                            causes::added_partitions.name,
                            causes::large_request.name,
@@ -85,7 +88,7 @@ bool has_only_real_clients(const Value& document, const Symptom& harm) {
   const auto real = real_client_tables(document);
   const auto is_real_or_other = [&](const Value& workload) {
     const auto* type = workload.find("type");
-    const bool reads = type != nullptr && type->text() == "consume";
+    const bool reads = type != nullptr && (type->text() == "consume" || type->text() == "share");
     const bool writes =
         (type != nullptr && type->text() == "produce") || workload.find("to") != nullptr;
     return contains(real, &workload) || !((reads && !is_of_writer) || (writes && !is_of_reader));
@@ -128,7 +131,8 @@ std::string component_of(const Symptom& harm) {
   }
   if (is_decided_by_client(harm.entry) || harm.entry == report::dead_link_checker)
     return client_of(harm);
-  if (harm.entry.starts_with("kafka.") || harm.stage == report::PipelineStage::produce)
+  if (harm.entry.starts_with("kafka.") || harm.entry.starts_with("share.") ||
+      harm.stage == report::PipelineStage::produce)
     return "brokers";
   return harm.stage == report::PipelineStage::leads_to ? "application" : "unknown";
 }
