@@ -13,6 +13,7 @@
 #include "scenarios/share/views/share_monitor.h"
 #include "scenarios/share/workloads/share_member.h"
 #include "scenarios/share/world/share_world.h"
+#include "sim/base/contains.h"
 
 namespace logquake::scenario {
 namespace {
@@ -117,7 +118,9 @@ std::vector<Remedy> share_remedies(const Value& document, const Pipeline& /*pipe
   const bool outlasts_locks =
       has_cause(causes::share_lock_expired) || has_cause(excuses::slow_share_poll);
   for (const auto& workload : remedies::sections(document, "workload")) {
-    if (workload.key("type") != "share") continue;
+    if (workload.key("type") != "share" ||
+        !contains(symptom.scopes, report::group_scope(workload.key("group"))))
+      continue;
     const auto group = remedies::section_at(document, {workload.path, "group_properties"});
     const auto set = [&all](const auto& section, const char* name, const char* value,
                             Phrase note = "") {
