@@ -14,6 +14,10 @@ class ShareReaders {
   explicit ShareReaders(Topics& topics) : topics_(topics) {}
 
   const Topics& topics() const { return topics_; }
+  /// A real broker's lock expires without a trace event.
+  void advance_to(Instant now) {
+    if (!topics_.brokers().sees_inside()) topics_.advance_to(now);
+  }
 
   /// A group that nobody has added gets its reader with its first trace event.
   ShareReader& add(const ShareReader::Options& options) {

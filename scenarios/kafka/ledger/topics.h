@@ -46,8 +46,9 @@ class Topics {
   /// Replaces the view of modelled brokers. history() then stays empty.
   void observe_through(const BrokerView& brokers) { brokers_ = &brokers; }
   const CleanHistory& history() const { return *history_; }
-  /// The time of the latest trace event.
+  /// The time of the latest trace event, or a later one from advance_to().
   Instant now() const { return now_; }
+  void advance_to(Instant now) { now_ = now; }
   sim::NodeId node() const { return node_; }
   std::vector<report::Timing> timings(Instant end) const { return sends_.timings(internal_, end); }
 

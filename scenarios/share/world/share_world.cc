@@ -105,6 +105,12 @@ class ShareWorld : public World {
                                scopes));
       } else if (const auto end = platform_.dead_end_of(workload.group(), workload.nodes, gone_)) {
         all.push_back(end->about(lag));
+      } else if (!platform_.share_readers()->topics().brokers().sees_inside() &&
+                 platform_.has_had_faults()) {
+        const Phrase why(
+            "a real broker may have archived it, because a fetch that is never answered also "
+            "counts as a delivery");
+        all.push_back(DeadEnd{.why = why, .is_only_late = true}.about(lag));
       }
     });
     return all;
@@ -190,6 +196,7 @@ class ShareWorld : public World {
   void visit_lags(const Visit& visit) const {
     auto* readers = platform_.share_readers();
     if (readers == nullptr) return;
+    readers->advance_to(platform_.simulation.now());
     const auto& topics = readers->topics();
     for (const auto& workload : workloads_) {
       for (const auto& records : topics.partitions()) {
