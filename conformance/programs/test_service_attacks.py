@@ -150,3 +150,22 @@ def test_mvn_verify_fails_with_the_finding_and_its_line(tmp_path: pathlib.Path) 
     done = subprocess.run(["mvn", "--batch-mode", "verify", "-Plogquake"], cwd=folder, capture_output=True, text=True, check=False)
     assert done.returncode == 1 and "record of orders LOST" in done.stdout, done.stdout
     assert "src/main/java/ledger/Ledger.java:38" in done.stdout
+
+
+def test_a_claim_that_never_expires_is_one_finding_whether_or_not_its_record_was_sent(project: Project) -> None:
+    shutil.copy(pathlib.Path(__file__).parents[2] / "benchmarks/reported-bugs/services.py", project.folder)
+    (project.folder / "logquake-programs.toml").write_text("""
+program = [{ name = "app", command = ["python3", "services.py", "claim_without_lease", "bug"], copies = 1 }]
+cluster.brokers = 1
+[[database]]
+name = "shop"
+engine = "postgres"
+user = "app"
+password = "example-password"
+sql = '''CREATE TABLE orders (id BIGINT PRIMARY KEY, item TEXT);
+CREATE TABLE outbox (id SERIAL PRIMARY KEY, payload TEXT, claimed TIMESTAMPTZ);'''
+""")
+    [finding] = project.test("""curl localhost:8080/orders --json '{"id": 1, "item": "tea"}'""", code=1)["findings"]
+    assert (finding["harm"], finding["place"]) == ("stuck", "table shop.outbox")
+    assert "must expire" in finding["cure"]
+    assert any("DELETE outbox" in each for each in finding["other_faults"])

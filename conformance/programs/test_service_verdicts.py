@@ -148,3 +148,8 @@ def test_a_finding_replays_in_another_checkout_and_hides_a_cookie(project: Proje
     files = [file for name in ("out", "replayed") for file in (other.folder / name).rglob("*")
              if file.is_file() and file.suffix not in (".toml", ".journal")]
     assert [file.name for file in files if cookie.encode() in file.read_bytes()] == []
+
+
+def test_accepting_without_a_scenario_drafts_none(project: Project) -> None:
+    assert "name the scenario" in project.cli("test", "--accept=1", code=4)
+    assert list(project.folder.iterdir()) == []
