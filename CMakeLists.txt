@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 4.4)
-project(logquake VERSION 0.6.0 LANGUAGES CXX
+project(logquake VERSION 0.7.0 LANGUAGES CXX
   DESCRIPTION "Deterministic simulation testing for Kafka platforms")
 
 option(LOGQUAKE_WERROR "Treat warnings as errors" OFF)

@@ -32,6 +32,7 @@ COMMANDS = [
     ("result", f"run {STORED}/weather.toml --out weather"),
     ("result", f"replay {STORED}/failed --out replayed"),
     ("result", f"replay {STORED}/shrunk --out replayed-shrunk"),
+    ("result", f"replay {STORED}/0.7.0/run --out replayed-share"),
     ("result", "run kafka-acks-1 --forbid loss:topic=none --out unknown"),
     ("result", "report passed"),
     ("result", "branch passed --at 6s --fault heal --out branched"),

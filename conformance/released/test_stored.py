@@ -1,4 +1,4 @@
-"""The files that releases 0.5.0 (835b8d7) and 0.6.0 stored still work. stored_test.cc has the older ones.
+"""The files that releases 0.5.0 (835b8d7), 0.6.0 and 0.7.0 stored still work. stored_test.cc has the older ones.
 
 Each sample has its own copy of its service, because a finding is timed for the program as it was.
 """
@@ -21,7 +21,7 @@ runs_programs = pytest.mark.skipif(os.uname().machine != "x86_64", reason="progr
 
 @pytest.fixture
 def stored(tmp_path: Path) -> Path:
-    for release in ("835b8d7", "0.6.0"):
+    for release in ("835b8d7", "0.6.0", "0.7.0"):
         shutil.copytree(STORED / release, tmp_path / release)
     # Release 0.5.0 wrote the absolute path.
     finding = tmp_path / "835b8d7/out/finding-1.toml"
@@ -55,7 +55,7 @@ def replays_of(folder: Path, finding: dict[str, str]) -> Iterator[dict[str, Any]
 
 
 @runs_programs
-@pytest.mark.parametrize("project", ["835b8d7", "0.6.0/tickets"])
+@pytest.mark.parametrize("project", ["835b8d7", "0.6.0/tickets", "0.7.0/service"])
 def test_findings_replay(stored: Path, project: str) -> None:
     findings = findings_in(stored / project)
     assert findings
@@ -104,11 +104,34 @@ def test_a_failed_property_and_a_link_show_their_loss(stored: Path) -> None:
         assert [each["harm"] for each in run["harms"]] == ["loss"]
 
 
-def test_the_step_protocol_keeps_its_fields(stored: Path) -> None:
-    calls = [json.loads(line) for line in (stored / "0.6.0/steps-protocol.jsonl").read_text().splitlines()]
-    calls[0]["request"]["set"] = ["cluster.version=3.7"]  # the changelog's upgrade step for a user's own file
+@runs_programs
+def test_the_samples_of_a_scenario_and_an_accepted_dead_letter_hold(stored: Path) -> None:
+    project = stored / "0.7.0/service"
+    assert "Accepted already" in logquake(project, "test", "--accept=1", "--out=out", code=0).stderr
+    assert "topic orders-dlq" in json.loads(logquake(project, *TEST, "--format=json", code=0).stdout)["remarks"][0]
+
+
+@pytest.mark.parametrize("command", ["replay run", "run property-failure.toml --seed=1"])
+def test_a_share_group_loses_its_rejected_record_again(stored: Path, command: str) -> None:
+    run = json.loads(logquake(stored / "0.7.0", *command.split(), "--format=json", code=1).stdout)
+    assert [(each["harm"], each["allowed_by"]) for each in run["harms"]] == [("loss", ["a rejected record"])]
+
+
+def test_a_stored_run_keeps_its_account_and_its_korean_phrases(stored: Path) -> None:
+    folder = stored / "0.7.0"
+    then = json.loads((folder / "run/result.json").read_text())
+    now = json.loads(logquake(folder, "report", "run", "--format=json", code=None).stdout)
+    assert now["account"] == then["account"]
+    assert "애플리케이션이 메시지를 거절했습니다" in (folder / "run/report.html").read_text()
+
+
+# The settings are the changelog's upgrade step for a user's own file.
+@pytest.mark.parametrize("release, settings", [("0.6.0", ["cluster.version=3.7"]), ("0.7.0", [])])
+def test_the_step_protocol_keeps_its_fields(stored: Path, release: str, settings: list[str]) -> None:
+    calls = [json.loads(line) for line in (stored / release / "steps-protocol.jsonl").read_text().splitlines()]
+    calls[0]["request"]["set"] = settings
     requests = "".join(json.dumps(each["request"]) + "\n" for each in calls)
-    greeting, *replies = logquake(stored / "0.6.0", "steps", code=0, stdin=requests).stdout.splitlines()
+    greeting, *replies = logquake(stored / release, "steps", code=0, stdin=requests).stdout.splitlines()
     assert json.loads(greeting)["protocol"] == 1
     for call, reply in zip(calls, replies, strict=True):
         assert shape_of(call["reply"], "") - shape_of(json.loads(reply), "") == set(), call["request"]

@@ -15,7 +15,7 @@
     <dependency>
       <groupId>logquake</groupId>
       <artifactId>logquake-junit</artifactId>
-      <version>0.6.0</version>
+      <version>0.7.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

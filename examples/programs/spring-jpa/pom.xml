@@ -27,7 +27,7 @@
       <id>logquake</id>
       <properties><maven.test.skip>false</maven.test.skip></properties>
       <dependencies>
-        <dependency><groupId>logquake</groupId><artifactId>logquake-junit</artifactId><version>0.6.0</version><scope>test</scope></dependency>
+        <dependency><groupId>logquake</groupId><artifactId>logquake-junit</artifactId><version>0.7.0</version><scope>test</scope></dependency>
         <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
       </dependencies>
       <build><plugins><plugin><artifactId>maven-failsafe-plugin</artifactId></plugin></plugins></build>
