@@ -122,7 +122,7 @@ TEST_F(UnderFaults, TheModelsAgreeWithTheRealCodeButForTheKnownDifferences) {
     }
   }
   EXPECT_EQ(known, std::set<std::string>()) << "these are no stored plans";
-  EXPECT_GE(plans_.size(), 164U);
+  EXPECT_GE(plans_.size(), 204U);
 }
 
 TEST_F(UnderFaults, AnInjectedBugDisagrees) {
