@@ -43,6 +43,8 @@ def test_a_handler_passes_and_its_mistake_fails_with_its_line(example):
 
 
 def test_the_released_example_passes(released_example):
+    pom = released_example / "pom.xml"
+    pom.write_text(pom.read_text().replace("0.6.0", run(LOGQUAKE, "--version").stdout.split()[1]))
     done = run(*MAVEN, "test", cwd=released_example)
     assert done.returncode == 0, done.stdout
 
