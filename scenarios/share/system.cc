@@ -118,9 +118,9 @@ std::vector<Remedy> share_remedies(const Value& document, const Pipeline& /*pipe
   const bool outlasts_locks =
       has_cause(causes::share_lock_expired) || has_cause(excuses::slow_share_poll);
   for (const auto& workload : remedies::sections(document, "workload")) {
-    if (workload.key("type") != "share" ||
-        !contains(symptom.scopes, report::group_scope(workload.key("group"))))
-      continue;
+    const auto id = workload.key("group");
+    const bool is_other = !id.empty() && !contains(symptom.scopes, report::group_scope(id));
+    if (workload.key("type") != "share" || is_other) continue;
     const auto group = remedies::section_at(document, {workload.path, "group_properties"});
     const auto set = [&all](const auto& section, const char* name, const char* value,
                             Phrase note = "") {
