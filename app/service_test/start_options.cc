@@ -108,7 +108,7 @@ Result<std::string> scenario_to_test(const Settings& settings, const Catalog& ca
     return path;
   if (!settings.accepted.empty())
     return bad_option(
-        format("--accept: {} does not exist; name the scenario of the last test", path));
+        format("--accept: {} is missing or blank; name the scenario of the last test", path));
   if (const auto drafted = draft_into(path, folder, settings, catalog); !drafted)
     return drafted.error();
   return path;
