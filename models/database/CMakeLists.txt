@@ -104,6 +104,7 @@ add_library(logquake_database
   replication/semi_sync.cc
   server/binlog_files.cc
   server/binlog_sender.cc
+  server/log_in.cc
   server/my_cnf.cc
   server/redo_log.cc
   server/server.cc

@@ -11,11 +11,11 @@
 #include "models/database/replication/semi_sync.h"
 #include "models/database/replication_facts.h"
 #include "models/database/server/binlog_sender.h"
+#include "models/database/server/log_in.h"
 #include "models/database/statement_faults.h"
 #include "models/database/values/character_sets.h"
 #include "models/database/values/lock_errors.h"
 #include "models/database/wire/messages.h"
-#include "models/database/wire/native_password.h"
 #include "sim/base/closing_order.h"
 #include "sim/base/format.h"
 
@@ -238,43 +238,12 @@ class Server {
     node_.record(ConnectionClosed{id, why});
   }
 
-  struct LogIn {
-    std::string user;
-    std::string database;
-    bool has_password = false;
-    std::function<bool(const std::string&)> knows;  // this password
-    int collation = 0;
-  };
-
-  Result<LogIn> greet(sim::Connection& connection, std::uint32_t id) {
-    constexpr Duration connect_timeout = 10s;  // MariaDB's own
-    const auto first = connection.receive(connect_timeout);
-    if (!first) return first.error();
-    if (const auto* hello = first->as<Hello>()) {
-      return LogIn{
-          hello->user, hello->database, !hello->password.empty(),
-          [said = hello->password](const std::string& password) { return said == password; }};
-    }
-    if (first->as<Knock>() == nullptr)
-      return Error{ErrorCode::invalid_argument, "the client does not speak the MySQL protocol"};
-    // Always the same, so that a recorded client is let in under any seed and as any connection.
-    const std::string salt(salt_bytes, 's');
-    if (auto sent = connection.send(Greeting{id, salt}); !sent.ok()) return sent.error();
-    const auto second = connection.receive(connect_timeout);
-    if (!second) return second.error();
-    const auto* hello = second->as<ProvedHello>();
-    LOGQUAKE_CHECK(hello != nullptr, "who has knocked proves who it is");
-    return LogIn{hello->user, hello->database, !hello->proof.empty(),
-                 [salt, proof = hello->proof](const std::string& password) {
-                   return proof == native_proof(password, salt);
-                 },
-                 hello->collation};
-  }
-
   std::string talk(sim::Connection& connection, std::uint32_t id) {
     const auto hello = greet(connection, id);
     if (!hello) return std::string(name_of(hello.error().code));
-    Welcome welcome{.connection_id = id, .error = refusal(*hello, connection.peer().host)};
+    Welcome welcome{.connection_id = id,
+                    .error = refusal_of(*hello, connection.peer().host, settings_, engine_,
+                                        std::ssize(clients_))};
     const bool refused = welcome.error.has_value();
     if (auto sent = connection.send(std::move(welcome)); !sent.ok())
       return std::string(name_of(sent.error().code));
@@ -320,35 +289,6 @@ class Server {
       session->close("connection lost: " + why);
       return why;
     }
-  }
-
-  /// Users come from the settings and from statements such as CREATE USER. The user "*" admits everybody.
-  bool may_log_in(const LogIn& hello) const {
-    const auto& accounts = engine_.accounts();
-    if (settings_.users.empty() && accounts.empty()) return true;
-    return std::any_of(settings_.users.begin(), settings_.users.end(),
-                       [&hello](const User& user) {
-                         return user.name == "*" ||
-                                (user.name == hello.user && hello.knows(user.password));
-                       }) ||
-           std::any_of(accounts.begin(), accounts.end(), [&hello](const auto& account) {
-             return account.first.first == hello.user && hello.knows(account.second);
-           });
-  }
-
-  std::optional<SqlError> refusal(const LogIn& hello, const std::string& host) const {
-    if (std::ssize(clients_) >= settings_.max_connections) {
-      return SqlError{
-          .code = SqlErrorCode{1040}, .sqlstate = "08004", .message = "Too many connections"};
-    }
-    if (!may_log_in(hello)) {
-      return SqlError::of(SqlErrorCode::access_denied,
-                          format("Access denied for user '{}'@'{}' (using password: {})",
-                                 hello.user, host, hello.has_password ? "YES" : "NO"));
-    }
-    if (!hello.database.empty() && !engine_.has_database(hello.database))
-      return unknown_database(hello.database);
-    return std::nullopt;
   }
 
   /// Answers one request; why the connection is over, or nothing.
