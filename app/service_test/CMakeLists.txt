@@ -82,6 +82,6 @@ logquake_test(user_programs
   LABEL scenario)
 
 logquake_test(service_test
-  SOURCES cases_test.cc chains_test.cc failed_inputs_test.cc saved_effects_test.cc
+  SOURCES cases_test.cc chains_test.cc failed_inputs_test.cc finding_list_test.cc saved_effects_test.cc
     source/source_files_test.cc source/step_lines_test.cc speed_defaults_test.cc
   LIBRARIES logquake::service_test logquake::services_kit logquake::sim_testing rapidcheck)

@@ -352,7 +352,7 @@ std::vector<FindingList::Entry> run_campaign(Workbench& bench,
   AttackLog log(bench, result);
   for (const auto& input : inputs) InputCampaign(log, input).run(seeds);
   result.runs = bench.runs();
-  log.findings.put_mild_last();
+  log.findings.finish();
   conclude(log.findings.entries(), log);
   return log.findings.entries();
 }

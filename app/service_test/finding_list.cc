@@ -1,7 +1,6 @@
 #include "app/service_test/finding_list.h"
 
 #include <algorithm>
-#include <numeric>
 #include <utility>
 
 #include "reports/deviation_text.h"
@@ -68,6 +67,10 @@ bool is_same_bug(const FindingList::Entry& known, const FindingList::Entry& next
                           next.example.plan.inputs.back().sample.title());
 }
 
+void add_fault(TestFinding& finding, const std::string& fault) {
+  if (finding.fault != fault) add_once(finding.other_faults, fault);
+}
+
 }  // namespace
 
 FindingList::Entry FindingList::entry_of(const Deviation& failure, const Attempt& attempt) const {
@@ -112,8 +115,7 @@ std::int64_t FindingList::add(Entry failure, const std::string& state, const Att
   const auto& deviation = failure.failure;
   if (const auto number = number_of(failure); number > 0) {
     const auto at = static_cast<std::size_t>(number) - 1;
-    if (result_.findings[at].fault != attempt.fault)
-      add_once(result_.findings[at].other_faults, attempt.fault);
+    add_fault(result_.findings[at], attempt.fault);
     // One write may duplicate several places, and the finding names each.
     const bool adds_place = deviation.kind == Deviation::Kind::duplicated &&
                             !contains(entries_[at].places, deviation.differences.front().place);
@@ -157,9 +159,24 @@ std::int64_t FindingList::add(Entry failure, const std::string& state, const Att
   return std::ssize(entries_);
 }
 
-void FindingList::put_mild_last() {
-  std::vector<std::size_t> order(entries_.size());
-  std::iota(order.begin(), order.end(), 0);
+void FindingList::finish() {
+  std::vector<std::size_t> order;
+  std::vector<std::size_t> whole_of;  // a part may have been found before its stuck input
+  for (std::size_t at = 0; at < entries_.size(); ++at) {
+    const auto whole = std::ranges::find_if(entries_, [this, at](const Entry& each) {
+      return is_part_of_stuck(entries_[at].failure, each.failure);
+    });
+    whole_of.push_back(
+        whole == entries_.end() ? at : static_cast<std::size_t>(whole - entries_.begin()));
+    if (whole_of.back() == at) {
+      order.push_back(at);
+      continue;
+    }
+    const auto& part = result_.findings[at];
+    auto& finding = result_.findings[whole_of.back()];
+    add_fault(finding, part.fault);
+    for (const auto& fault : part.other_faults) add_fault(finding, fault);
+  }
   std::stable_partition(order.begin(), order.end(),
                         [this](std::size_t at) { return !entries_[at].failure.is_mild(); });
   auto entries = std::exchange(entries_, {});
@@ -168,10 +185,10 @@ void FindingList::put_mild_last() {
     entries_.push_back(std::move(entries[at]));
     result_.findings.push_back(std::move(findings[at]));
   }
-  const auto renumber = [&order](FaultOutcome& run) {
-    if (run.finding > 0)
-      run.finding =
-          std::ranges::find(order, static_cast<std::size_t>(run.finding) - 1) - order.begin() + 1;
+  const auto renumber = [&](FaultOutcome& run) {
+    if (run.finding == 0) return;
+    const auto at = whole_of[static_cast<std::size_t>(run.finding) - 1];
+    run.finding = std::ranges::find(order, at) - order.begin() + 1;
   };
   for (auto& input : result_.inputs) {
     for (auto& step : input.steps) std::ranges::for_each(step.faults, renumber);

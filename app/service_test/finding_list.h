@@ -45,8 +45,8 @@ class FindingList {
   FaultOutcome record(const TrialResult& run, const Attempt& attempt);
   /// Whether the run has a kind of harm that no finding has.
   bool has_new_harm(const TrialResult& run) const;
-  /// Renumbers the findings, so that true harms come first. No run may be recorded afterwards.
-  void put_mild_last();
+  /// Merges the findings of one bug, and puts true harms first. No run may be recorded afterwards.
+  void finish();
   /// In the order of the result's findings.
   const std::vector<Entry>& entries() const { return entries_; }
 
