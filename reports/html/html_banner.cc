@@ -115,7 +115,7 @@ class Banner {
     put(R"(<dl class="explanation"><dt class="{}">{}</dt><dd>{}</dd><dt>{}</dt><dd>{})",
         told.harm == HarmKind::loss ? "is-lost" : "is-harmed", html_phrase(told.title),
         html_phrase(told.what), html_phrase(Phrase("Why")), html_phrase(told.why));
-    if (const auto chain = account_of(report_).chain_of(told.harm); !chain.empty()) {
+    if (const auto chain = shown_chain(report_, told.harm); !chain.empty()) {
       out_ += "<ol class=\"cited\">\n";
       for (const auto& event : chain)
         cited(

@@ -173,7 +173,7 @@ void add_experiments(const RunReport& report, const MainHarm& harm, HarmExplanat
   } else if (!is_known && tested != report.experiments.end()) {
     more = Phrase("The cause is still unknown after {}: {}", counted(tested->runs, "run"),
                   tested->cause);
-  } else if (!is_known && account_of(report).chain_of(harm.kind).empty()) {
+  } else if (!is_known && shown_chain(report, harm.kind).empty()) {
     more = Phrase("No experiment has tested the cause.");
   }
   if (!more.empty()) told.why += (told.why.empty() ? "" : " ") + more;
@@ -214,6 +214,14 @@ Phrase as_sentence(const Phrase& text) {
   return std::ranges::all_of(first_word, is_lower) ? capitalised(sentence) : sentence;
 }
 
+std::span<const CitedEvent> shown_chain(const RunReport& report, HarmKind harm) {
+  const auto tested = std::ranges::find(report.experiments, harm, &Diagnosis::harm);
+  const bool needs_no_fault = tested != report.experiments.end() &&
+                              tested->evidence == CauseEvidence::tested && tested->faults.empty();
+  if (needs_no_fault && !report.faults.empty()) return {};
+  return account_of(report).chain_of(harm);
+}
+
 std::vector<HarmExplanation> explanations_of(const RunReport& report, const ClauseTexts& clauses) {
   std::vector<HarmExplanation> all;
   const auto harms = main_harms(report);
@@ -222,7 +230,7 @@ std::vector<HarmExplanation> explanations_of(const RunReport& report, const Clau
     if (const auto action = report.actions.find(harm.kind); action != report.actions.end())
       told.action = action->second;
     if (harm.dead_link != nullptr) {
-      explain_dead_link(harm, !account_of(report).chain_of(harm.kind).empty(), told);
+      explain_dead_link(harm, !shown_chain(report, harm.kind).empty(), told);
     } else if (!harm.findings.empty()) {
       const auto& first = harm.findings.front();
       told.what = what_of(first) +

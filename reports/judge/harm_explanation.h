@@ -1,6 +1,7 @@
 // Three plain sentences for each harm of a run. The terminal, the pages and the JSON all show these.
 #pragma once
 
+#include <span>
 #include <string>
 #include <vector>
 
@@ -21,6 +22,9 @@ struct HarmExplanation {
   bool operator==(const HarmExplanation&) const = default;
   LOGQUAKE_FIELDS(harm, title, what, why, action);
 };
+
+/// The events that led to the harm. They are left out if the run has faults that it does not need.
+std::span<const CitedEvent> shown_chain(const RunReport& report, HarmKind harm);
 
 /// In the order of main_harms(). Invariant: a sentence about a flow has the number of its column.
 std::vector<HarmExplanation> explanations_of(const RunReport& report,

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "reports/account.h"
 #include "reports/sample_report.h"
 #include "reports/text/brief_report.h"
 
@@ -37,6 +38,20 @@ TEST(HarmExplanations, SayWhatHappenedToHowMuchWhyAndWhatToDo) {
       "Set acks=all."};
   EXPECT_EQ(explanations_of(report), std::vector{expected});
   EXPECT_EQ(verdict_line(report).word, "DATA LOSS");
+}
+
+TEST(HarmExplanations, ShowNoEventsOfFaultsThatTheHarmDoesNotNeed) {
+  auto report = sample_violated_run();
+  ASSERT_FALSE(report.faults.empty());
+  report.account = std::make_shared<Account>(Account{.chains = {{HarmKind::loss, {CitedEvent()}}}});
+  report.experiments = {{.harm = HarmKind::loss, .evidence = CauseEvidence::unknown}};
+  EXPECT_EQ(shown_chain(report, HarmKind::loss).size(), 1U);
+
+  report.experiments[0].evidence = CauseEvidence::tested;
+  EXPECT_EQ(shown_chain(report, HarmKind::loss).size(), 0U);
+
+  report.experiments[0].faults = {"a crash"};
+  EXPECT_EQ(shown_chain(report, HarmKind::loss).size(), 1U);
 }
 
 TEST(HarmExplanations, ShowTheNumberOfTheFlowsColumn) {

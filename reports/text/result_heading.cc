@@ -131,7 +131,7 @@ std::string result_heading(const RunReport& report, const TextOptions& options, 
     if (at >= room.explained_harms) continue;
     add("    Why: ", each.why);
     if (shown.empty() || options.is_full) {
-      shown = account.chain_of(each.harm);
+      shown = shown_chain(report, each.harm);
       text +=
           chain_lines(shown, each.why.empty() ? "    Why: " : "         ", options, lines_of_event);
     }
