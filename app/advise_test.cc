@@ -333,5 +333,30 @@ workload = [{ type = "produce", topic = "orders" }])");
   EXPECT_EQ(remedies("min.insync.replicas=1", "run.no-match"), 0U);
 }
 
+TEST_F(Advise, OffersFixesOnlyToTheHarmedShareGroup) {
+  write("jobs.toml", R"(cluster.brokers = 3
+topic = [{ name = "jobs" }]
+workload = [{ type = "share", topics = ["jobs"] },
+            { type = "share", topics = ["jobs"], properties = "group.id=mail" }])");
+  Problems problems("jobs.toml");
+  const auto scenario = load_scenario("jobs.toml", catalog_, {}, problems);
+  ASSERT_TRUE(scenario) << problems.to_text();
+  const auto changed_tables = [&scenario](const char* group) {
+    std::set<std::string> tables;
+    const Symptom symptom{.kind = report::HarmKind::loss,
+                          .stage = report::PipelineStage::consume,
+                          .scopes = {"topic=jobs", report::group_scope(group)},
+                          .entry = "share.delivery-limit"};
+    for (const auto& remedy : scenario.value().kit->remedies(scenario.value().document, symptom)) {
+      for (const auto& change : remedy.changes)
+        tables.insert(change.set.substr(0, std::string_view("workload.0").size()));
+    }
+    return tables;
+  };
+
+  EXPECT_EQ(changed_tables("share-group-1"), std::set<std::string>{"workload.0"});
+  EXPECT_EQ(changed_tables("mail"), std::set<std::string>{"workload.1"});
+}
+
 }  // namespace
 }  // namespace logquake::scenario::advise_test

@@ -93,6 +93,7 @@ struct Link {
   std::optional<Consumption> consumption{};  // of a `consume` workload
   std::vector<ComponentSettings> components{};
   std::string source_connector{};  // its name, if the link is one
+  std::string share_group{};       // likewise
 
   void read_topic(const std::string& topic) {
     reads.push_back({topic_id(topic), "topic " + topic, title});

@@ -109,7 +109,7 @@ Choice share_workload() {
             "is latest"}}};
 }
 
-std::vector<Remedy> share_remedies(const Value& document, const Pipeline& /*pipeline*/,
+std::vector<Remedy> share_remedies(const Value& document, const Pipeline& pipeline,
                                    const Symptom& symptom) {
   std::vector<Remedy> all;
   const auto has_cause = [&symptom](const CauseEntry& cause) {
@@ -117,11 +117,12 @@ std::vector<Remedy> share_remedies(const Value& document, const Pipeline& /*pipe
   };
   const bool outlasts_locks =
       has_cause(causes::share_lock_expired) || has_cause(excuses::slow_share_poll);
-  for (const auto& workload : remedies::sections(document, "workload")) {
-    const auto id = workload.key("group");
-    const bool is_other = !id.empty() && !contains(symptom.scopes, report::group_scope(id));
-    if (workload.key("type") != "share" || is_other) continue;
-    const auto group = remedies::section_at(document, {workload.path, "group_properties"});
+  for (const auto& link : pipeline.links) {
+    if (link.share_group.empty() ||
+        !contains(symptom.scopes, report::group_scope(link.share_group)))
+      continue;
+    const auto group = remedies::section_at(document, link.components.front().levels.front());
+    const auto workload = remedies::section_at(document, link.components.back().levels.front());
     const auto set = [&all](const auto& section, const char* name, const char* value,
                             Phrase note = "") {
       section.set(all.emplace_back(Remedy{{}, std::move(note)}), name, value);

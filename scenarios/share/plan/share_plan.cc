@@ -70,6 +70,7 @@ ShareWorkload read_share_workload(TableReader& table, const ClusterSettings& clu
 
 Link link_of(const ShareWorkload& workload) {
   Link link{Link::Kind::consumer, Phrase("share group {}", workload.group())};
+  link.share_group = workload.group();
   for (const auto& topic : workload.topics) link.read_topic(topic);
   const auto values = workload.group_config.to_properties();
   for (const std::string name : {"share.auto.offset.reset", "share.record.lock.duration.ms",
