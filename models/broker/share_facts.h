@@ -164,6 +164,17 @@ struct ShareStateChanged {
   }
 };
 
+/// A real broker got a fetch whose connection then ended. The fetch may have acquired records.
+struct ShareFetchUnanswered {
+  static constexpr std::string_view kind = "share.fetch-unanswered";
+  static constexpr sim::Level level = sim::Level::debug;
+  std::string group{};
+  LOGQUAKE_FIELDS(group);
+  std::string sentence() const {
+    return format("sees that a fetch of share group {} was never answered", group);
+  }
+};
+
 /// A broker withholds the records up to `offset`, which are in its log. Only this shows a skip from outside.
 struct ShareFetchEmpty {
   static constexpr std::string_view kind = "share.fetch-empty";
@@ -178,8 +189,8 @@ struct ShareFetchEmpty {
   }
 };
 
-using ShareFacts =
-    sim::FactList<ShareGroupUpdated, SharePartitionLoaded, ShareRecordsAcquired, ShareFetchEmpty,
-                  ShareSettlementBegan, ShareRecordsSettled, ShareStartMoved, ShareStateChanged>;
+using ShareFacts = sim::FactList<ShareGroupUpdated, SharePartitionLoaded, ShareRecordsAcquired,
+                                 ShareFetchEmpty, ShareFetchUnanswered, ShareSettlementBegan,
+                                 ShareRecordsSettled, ShareStartMoved, ShareStateChanged>;
 
 }  // namespace logquake::kafka

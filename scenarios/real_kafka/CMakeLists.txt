@@ -52,6 +52,6 @@ foreach(file ClientDriver.java ListenerDriver.java SpringDriver.java CloudStream
 endforeach()
 
 logquake_test(user_programs
-  SOURCES confirm_test.cc idle_shares_test.cc read_back_test.cc
+  SOURCES broker_port_test.cc confirm_test.cc idle_shares_test.cc read_back_test.cc
   LIBRARIES logquake::confirm logquake::real_servers logquake::services_kit
   LABEL scenario)

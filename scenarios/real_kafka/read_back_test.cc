@@ -252,6 +252,23 @@ properties = "session.timeout.ms=6000\nauto.offset.reset=earliest\nauto.commit.i
   expect_caught(with_commits_every(100), "consumer.commit-before-delivery", "loss in");
 }
 
+// Only unanswered fetches of a real broker can hide a delivery, and a fault alone excuses nothing.
+TEST_F(ReadBack, CatchesASharedRecordThatIsNeverSettledAfterAFault) {
+  const auto text =
+      orders("", "", "14s") + R"([[workload]]
+type = "share"
+topics = ["orders"]
+members = 1
+)" +
+      fault(
+          "9s",
+          R"(invoke = { action = "fail-requests", argument = "WriteShareGroupState error=INVALID_REQUEST count=1 client=followers" })");
+  EXPECT_EQ(play(text).trouble(), "");
+
+  const auto played = play(text, {"share.gaps-skipped"});
+  EXPECT_TRUE(played.broken().contains("K-INV-100")) << played.trouble();
+}
+
 // The copies are committed minutes after the faults have healed, just before the run would end.
 TEST_F(ReadBack, TakesNoRecordForLostThatAConsumerIsStillProcessing) {
   const auto played = play(orders("", "", "6s") + R"([[workload]]

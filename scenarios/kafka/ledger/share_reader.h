@@ -48,6 +48,10 @@ class ShareReader : public ReaderView {
 
   /// Returns the offset below which the group is done with the partition.
   std::int64_t start_offset(const PartitionRecords& records) const;
+  /// Returns how many more deliveries the record at that offset may have before it is archived.
+  int deliveries_left(const PartitionRecords& records, std::int64_t offset) const {
+    return options_.delivery_limit - mark_of(records, records.latest_at(offset)).count;
+  }
   Instant last_expiry() const { return last_expiry_; }
   /// Why the share coordinator may have lost the partition's state since it last used it.
   BrokerView::Loss lasting_loss_of_state(const PartitionRecords& records) const {

@@ -35,7 +35,7 @@ class ShareReaders {
     event.subscribe_to<kafka::ShareSettlementBegan, kafka::ShareRecordsAcquired,
                        kafka::ShareRecordsSettled, kafka::ShareStartMoved,
                        kafka::SharePartitionLoaded, kafka::ShareStateChanged,
-                       kafka::ShareFetchEmpty>();
+                       kafka::ShareFetchEmpty, kafka::ShareFetchUnanswered>();
     if (const auto* acquired = event.as<kafka::ShareRecordsAcquired>()) {
       feed(&ShareReader::acquire, *acquired, event.id);
     } else if (const auto* began = event.as<kafka::ShareSettlementBegan>()) {
@@ -50,7 +50,15 @@ class ShareReaders {
       feed(&ShareReader::store, *changed, event.id);
     } else if (const auto* empty = event.as<kafka::ShareFetchEmpty>()) {
       feed(&ShareReader::fetch_nothing, *empty);
+    } else if (const auto* unanswered = event.as<kafka::ShareFetchUnanswered>()) {
+      ++unanswered_fetches_[unanswered->group];
     }
+  }
+
+  /// Each of these fetches may have been a delivery that nobody saw.
+  int unanswered_fetches(const std::string& group) const {
+    const auto found = unanswered_fetches_.find(group);
+    return found == unanswered_fetches_.end() ? 0 : found->second;
   }
 
   std::vector<const ShareReader*> of_topic(const std::string& topic) const {
@@ -73,6 +81,7 @@ class ShareReaders {
 
   Topics& topics_;
   std::map<std::pair<std::string, std::string>, ShareReader> readers_;
+  std::map<std::string, int> unanswered_fetches_;  // by group
 };
 
 }  // namespace logquake::scenario::ledger

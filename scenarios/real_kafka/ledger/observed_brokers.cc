@@ -48,6 +48,7 @@ bool ObservedBrokers::can_see(const sim::TraceEvent& event) const {
          event.as<kafka::RequestFailed>() != nullptr ||
          event.as<kafka::ShareRecordsAcquired>() != nullptr ||
          event.as<kafka::ShareFetchEmpty>() != nullptr ||
+         event.as<kafka::ShareFetchUnanswered>() != nullptr ||
          event.as<kafka::ShareSettlementBegan>() != nullptr ||
          event.as<kafka::ShareRecordsSettled>() != nullptr ||
          event.as<kafka::OffsetDeleted>() != nullptr ||

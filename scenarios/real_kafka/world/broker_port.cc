@@ -35,7 +35,16 @@ class BrokerPort : public Interpreter {
         id_(*broker_of_node(node_)),
         peer_(std::move(peer)) {}
 
+  ~BrokerPort() override {
+    for (const auto& open : open_) {
+      const auto* fetch = open.request.body.as<kafka::ShareFetchRequest>();
+      if (fetch != nullptr && !open.is_withheld)
+        traffic_->unanswered.push_back({fetch->group_id.value_or("")});
+    }
+  }
+
   void on_message(const sim::Payload& message, Passage& passage) override {
+    for (auto& fact : std::exchange(traffic_->unanswered, {})) passage.state(std::move(fact));
     if (const auto* request = message.as<kafka::RequestEnvelope>())
       return take_request(*request, passage);
     const auto* stream = message.as<StreamBytes>();

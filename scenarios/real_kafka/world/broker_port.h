@@ -8,10 +8,12 @@
 #include <set>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "harness/endpoint/door.h"
 #include "models/broker/release.h"
 #include "models/broker/request_faults.h"
+#include "models/broker/share_facts.h"
 #include "models/protocol/ids.h"
 #include "scenarios/real_kafka/views/cluster_state.h"
 
@@ -32,6 +34,8 @@ struct BrokerTraffic {
   std::map<kafka::TopicPartition, Log> logs{};
   std::map<std::string, std::map<kafka::TopicPartition, kafka::Offset>>
       commits{};  // by group and partition
+  /// A connection that has ended can record nothing, so the next one with a request records these.
+  std::vector<kafka::ShareFetchUnanswered> unanswered{};
 };
 
 std::unique_ptr<Interpreter> broker_port(std::shared_ptr<BrokerTraffic> traffic, std::string broker,

@@ -211,9 +211,9 @@ void RecoveryWatch::look_at_transactions() {
 
 Phrase RecoveryWatch::why_unproven(const Pending& pending) const {
   if (!pending.why.empty()) return pending.why;
+  if (const auto loss = brokers_.loss_since(partition_of(pending), {})) return loss->why;
   if (!lasting_fault_.empty())
     return Phrase("it may need an operator after this: {}", lasting_fault_);
-  if (const auto loss = brokers_.loss_since(partition_of(pending), {})) return loss->why;
   if (simulation_.now() - healed_at_ < patience_)
     return Phrase("recovery may take {}; raise `settle`", report::rounded_text(patience_));
   return Phrase("the real servers do not show why");

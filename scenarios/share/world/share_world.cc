@@ -105,8 +105,9 @@ class ShareWorld : public World {
                                scopes));
       } else if (const auto end = platform_.dead_end_of(workload.group(), workload.nodes, gone_)) {
         all.push_back(end->about(lag));
-      } else if (!platform_.share_readers()->topics().brokers().sees_inside() &&
-                 platform_.has_had_faults()) {
+      } else if (const int unseen = platform_.share_readers()->unanswered_fetches(workload.group());
+                 unseen > 0 &&
+                 unseen >= reader.deliveries_left(records, reader.start_offset(records))) {
         const Phrase why(
             "a real broker may have archived it, because a fetch that is never answered also "
             "counts as a delivery");
