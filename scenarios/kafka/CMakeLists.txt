@@ -149,6 +149,7 @@ logquake_test(systems
     checkers/sequences_go_on_test.cc
     checkers/zookeeper_promises_test.cc
     ledger/partition_records_test.cc
+    ledger/seen_deliveries_test.cc
     views/clean_history_test.cc
     views/cluster_view_test.cc
     views/handovers_test.cc

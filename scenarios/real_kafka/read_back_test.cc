@@ -253,19 +253,20 @@ properties = "session.timeout.ms=6000\nauto.offset.reset=earliest\nauto.commit.i
 }
 
 // Only unanswered fetches of a real broker can hide a delivery, and a fault alone excuses nothing.
-TEST_F(ReadBack, CatchesASharedRecordThatIsNeverSettledAfterAFault) {
-  const auto text =
-      orders("", "", "14s") + R"([[workload]]
+TEST_F(ReadBack, CatchesASharedRecordThatIsArchivedEarlyAfterAFault) {
+  const auto text = orders("", "", "14s") + R"([[workload]]
 type = "share"
 topics = ["orders"]
 members = 1
-)" +
-      fault(
-          "9s",
-          R"(invoke = { action = "fail-requests", argument = "WriteShareGroupState error=INVALID_REQUEST count=1 client=followers" })");
-  EXPECT_EQ(play(text).trouble(), "");
+poison_every = 20
+on_failure = "release"
+properties = "share.acknowledgement.mode=explicit"
+)" + leader_answers_late();
+  const auto sound = play(text);
+  EXPECT_EQ(sound.trouble(), "");
+  EXPECT_TRUE(causes(sound, "consume").contains("loss: share.delivery-limit"));
 
-  const auto played = play(text, {"share.gaps-skipped"});
+  const auto played = play(text, {"share.archives-early"});
   EXPECT_TRUE(played.broken().contains("K-INV-100")) << played.trouble();
 }
 

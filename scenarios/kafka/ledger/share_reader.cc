@@ -76,6 +76,12 @@ void ShareReader::acquire(const PartitionRecords& records, const kafka::ShareRec
     const auto number = record_in_epoch(records, offset, fact.batch_epoch);
     if (number == no_record) continue;
     auto& mark = partitions_[records.id].marks[number];
+    if (!sees_inside() && mark.seen.add_overtaken(fact.load, fact.delivery_count)) {
+      if (!mark.repeat)
+        mark.repeat = {Column::duplicated, causes::share_lock_expired,
+                       Phrase("their lock expired before they were acknowledged"), id};
+      continue;
+    }
     // A repeat without a cause stays one.
     if (mark.count > 0 && (!mark.repeat || !mark.repeat->allowed_by.empty())) {
       mark.repeat = why_delivered_again(records, mark, load);

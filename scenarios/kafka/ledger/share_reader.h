@@ -10,6 +10,7 @@
 
 #include "models/broker/share_facts.h"
 #include "scenarios/kafka/ledger/read_count.h"
+#include "scenarios/kafka/ledger/seen_deliveries.h"
 
 namespace logquake::scenario::ledger {
 
@@ -86,6 +87,7 @@ class ShareReader : public ReaderView {
     std::string proposed{};  // the last final settlement that may have been stored
     bool was_ignored = false;
     std::optional<Outcome> repeat{};
+    SeenDeliveries seen{};  // only from outside
   };
   struct Jump {
     std::int64_t to = 0;
