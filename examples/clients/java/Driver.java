@@ -66,11 +66,11 @@ public class Driver {
       try {
         var records = poll(consumer);
         if (records.isEmpty()) continue;
-        if (RANDOM.nextInt(20) == 0) {
-          disturb(consumer, records.iterator().next());
-        } else if (ENV.get("COMMIT").equals("sync")) {
-          consumer.commitSync(positionsAfter(records));
-          positionsAfter(records).forEach((partition, position) -> report("stored", partition, position.offset()));
+        var positions = positionsAfter(records);
+        if (RANDOM.nextInt(20) == 0) disturb(consumer, records.iterator().next(), positions);
+        if (!positions.isEmpty() && ENV.get("COMMIT").equals("sync")) {
+          consumer.commitSync(positions);
+          positions.forEach((partition, position) -> report("stored", partition, position.offset()));
         }
       } catch (RetriableException | CommitFailedException | RebalanceInProgressException error) {
         report("error", error);
@@ -140,11 +140,13 @@ public class Driver {
     return records;
   }
 
-  static void disturb(Consumer<String, String> consumer, ConsumerRecord<?, ?> record) throws InterruptedException {
+  static void disturb(Consumer<String, String> consumer, ConsumerRecord<?, ?> record,
+      Map<TopicPartition, OffsetAndMetadata> positions) throws InterruptedException {
     var partition = partitionOf(record);
     if (ENV.get("EXTRA").equals("seek")) {
       consumer.seek(partition, record.offset());
       report("seek", partition, record.offset());
+      positions.remove(partition);
     } else if (ENV.get("EXTRA").equals("pause")) {
       consumer.pause(List.of(partition));
       Thread.sleep(RANDOM.nextInt(500));

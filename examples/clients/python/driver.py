@@ -50,8 +50,8 @@ class Driver:
             try:
                 records = poll(consumer)
                 if records and random.randrange(20) == 0:
-                    disturb(consumer, records[0])
-                elif records and os.environ["COMMIT"] == "sync":
+                    records = disturb(consumer, records)
+                if records and os.environ["COMMIT"] == "sync":
                     consumer.commit(positions_after(records))
                     for partition, offset in positions_after(records).items():
                         report("stored", f"in-{partition}", offset)
@@ -109,14 +109,18 @@ def positions_after(records: list[Record]) -> dict[int, int]:
     return {record.partition: record.offset + 1 for record in records}
 
 
-def disturb(consumer: Consumer, record: Record) -> None:
+def disturb(consumer: Consumer, records: list[Record]) -> list[Record]:
+    """Returns the records that will not come again."""
+    record = records[0]
     if os.environ["EXTRA"] == "seek":
         consumer.seek(record.partition, record.offset)
         report("seek", f"in-{record.partition}", record.offset)
-    elif os.environ["EXTRA"] == "pause":
+        return [each for each in records if each.partition != record.partition]
+    if os.environ["EXTRA"] == "pause":
         consumer.pause(record.partition)
         time.sleep(random.uniform(0, 0.5))
         consumer.resume(record.partition)
+    return records
 
 
 def main() -> None:

@@ -227,6 +227,10 @@ func (h *handler) ConsumeClaim(session sarama.ConsumerGroupSession, claim sarama
 				return nil
 			}
 			h.handle(session, record)
+		case <-time.After(5 * time.Second):
+			if h.output == nil && os.Getenv("COMMIT") == "sync" {
+				session.Commit() // for the last records
+			}
 		}
 	}
 }
