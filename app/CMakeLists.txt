@@ -170,5 +170,5 @@ endif()
 if(LOGQUAKE_BUILD_TESTS)
   add_test(NAME program.LedgerAloneExcusesNoFurtherBug
     COMMAND program_test --gtest_also_run_disabled_tests --gtest_filter=HarmBounds.DISABLED_*)
-  set_tests_properties(program.LedgerAloneExcusesNoFurtherBug PROPERTIES LABELS "scenario;slow" TIMEOUT 1800)
+  set_tests_properties(program.LedgerAloneExcusesNoFurtherBug PROPERTIES LABELS "scenario;slow;nightly" TIMEOUT 1800)
 endif()

@@ -1,4 +1,5 @@
 # Hunts seeds and client cases that no test has seen. The tests themselves always use the same ones.
+# It also runs the tests that take too long for a pull request.
 name: fresh-seeds
 on:
   schedule:
@@ -9,12 +10,14 @@ permissions:
 jobs:
   hunt:
     runs-on: ubuntu-latest
-    timeout-minutes: 180
+    timeout-minutes: 300
     container:
       image: debian:12
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates git maven
       - uses: actions/checkout@v7
+        with: {fetch-depth: 0}  # lint starts at the commit in .ci/linted
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: mamba-org/setup-micromamba@v3  # for GCC 16 and CMake 4.4
         with: {init-shell: none}
       - uses: actions/setup-python@v7
@@ -27,6 +30,8 @@ jobs:
       - run: ./quickstart
       - run: .ci/hunt-swarms
       - run: ./check --conformance libraries
+        if: ${{ !cancelled() }}
+      - run: ./check --nightly
         if: ${{ !cancelled() }}
       - uses: actions/upload-artifact@v7
         if: failure()

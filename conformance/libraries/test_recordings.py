@@ -4,6 +4,7 @@ import concurrent.futures
 import dataclasses
 from pathlib import Path
 
+import pytest
 import recordings
 from cases import Case, Fault
 from outcomes import Outcome, closest, differences, measure
@@ -11,14 +12,16 @@ from outcomes import Outcome, closest, differences, measure
 HERE = Path(__file__).parent
 
 
-def test_the_model_agrees_with_every_recording_that_is_not_listed():
+@pytest.mark.parametrize("is_fifth", [True, False], ids=["fifth", "rest"])
+def test_the_model_agrees_with_every_recording_that_is_not_listed(is_fifth):
     lines = (HERE / "differences.txt").read_text().splitlines()
     listed = {int(line.split()[0]) for line in lines if line[:1].isdigit()}
-    cases, reals = zip(*(each for each in recordings.load(HERE / "recorded.jsonl") if each[0].seed not in listed), strict=False)
+    agreeing = [each for each in recordings.load(HERE / "recorded.jsonl") if each[0].seed not in listed]
+    cases, reals = zip(*(each for at, each in enumerate(agreeing) if (at % 5 == 0) == is_fifth), strict=False)
     with concurrent.futures.ProcessPoolExecutor() as pool:
         found = dict(zip((case.seed for case in cases), map(differences, pool.map(closest, cases, reals), reals), strict=False))
 
-    assert len(found) > 500
+    assert len(agreeing) > 500
     assert {seed: measures for seed, measures in found.items() if measures} == {}
 
 

@@ -6,4 +6,5 @@ if(LOGQUAKE_BUILD_TESTS)
     set_tests_properties(playground.${part} PROPERTIES
       LABELS "page;slow" TIMEOUT 900 COST 300 ENVIRONMENT LOGQUAKE=$<TARGET_FILE:logquake>)
   endforeach()
+  set_tests_properties(playground.agreement playground.lessons PROPERTIES LABELS "page;slow;nightly")
 endif()
