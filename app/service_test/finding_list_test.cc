@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "reports/deviation_text.h"
+
 namespace logquake::scenario::service_test::finding_list_test {
 namespace {
 

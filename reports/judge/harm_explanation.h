@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "reports/account.h"
 #include "reports/clause_text.h"
 #include "reports/run_report.h"
 #include "sim/base/fields.h"
